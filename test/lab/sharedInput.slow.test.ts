@@ -1,7 +1,10 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { applyChange } from '../../src/domain/deployment/changes/changes.ts';
+import { secretsOf } from '../../src/domain/secrets/secretFields.ts';
 import { SECRETS_NOTICE } from '../../src/domain/secrets/secretsNotice.ts';
+import { withoutSecrets } from '../../src/domain/secrets/withoutSecrets.ts';
 import { applyChanges } from '../../src/lab/changedRun.ts';
 import { createLabInput } from '../../src/lab/createLabInput.ts';
 import { loadDocumentInput } from '../../src/lab/runResultInput.ts';
@@ -71,4 +74,26 @@ test('with --with-secrets, a run result says so first, and needs no file', async
   expect(text).toContain('"masterauth":"rosebud"');
   renameSync(join(cwd, 'compose.yaml'), join(cwd, 'compose.old'));
   expect(loadDocumentInput(join(cwd, 'run.json'), null, { replay }).prepared).not.toBeNull();
+});
+
+test.each(['ci', 'kubernetes', 'kubernetes-incidents', 'recommended'])(
+  'the stored scripts of examples/%s still log in',
+  (name) => {
+    const prepared = prepare(`examples/${name}`, { fault: ['restart @master'] });
+    const stored = sharedInput(createLabInput(prepared)).prepared;
+    expect(stored.scenario.deployment.containerSetup).toBeDefined();
+    expect(simulate(stored, 1).document.events).toEqual(simulate(prepared, 1).document.events);
+    expect(secretsOf(stored.scenario.deployment)).toEqual(secretsOf(prepared.scenario.deployment));
+  },
+);
+
+test('a password of the user is replaced, even if it is a word of the scripts of an example', () => {
+  const { scenario } = prepare('example:recommended');
+  const words = new Set(JSON.stringify(scenario.deployment.containerSetup).match(/[\w-]+/g));
+  const [own] = secretsOf(scenario.deployment);
+  for (const word of [...words].filter((each) => each !== own)) {
+    const deployment = applyChange(scenario.deployment, { name: 'masterauth', value: word }).deployment;
+    const stored = withoutSecrets({ scenario: { ...scenario, deployment } }).scenario;
+    expect(secretsOf(stored.deployment).sort()).toEqual([own, 'secret-1']);
+  }
 });

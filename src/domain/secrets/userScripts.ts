@@ -5,6 +5,7 @@ import { formatList } from '../../util/text/format.ts';
 import type { Deployment, OmittedScripts } from '../deployment/deployment.ts';
 import type { ContainerDefinition } from '../deployment/platforms/containerSetup.ts';
 import type { Scenario } from '../scenario/scenario.ts';
+import { isSecretName } from '../shown/redactCommands.ts';
 
 const MAX_NAMED_FILES = 3;
 
@@ -14,6 +15,13 @@ export function deploymentsOf({ deployment, next }: Scenario): Deployment[] {
 
 export function hasUserScripts({ containerSetup }: Deployment): boolean {
   return containerSetup !== undefined && !containerSetup.isShipped;
+}
+
+/** The scripts of a built-in example log in with the passwords in its variables, which are public. */
+export function shippedPasswordsOf({ containerSetup }: Deployment): string[] {
+  if (!containerSetup?.isShipped) return [];
+  const variables = containerSetup.containers.flatMap(({ environment }) => Object.entries(environment));
+  return variables.filter(([name]) => isSecretName(name)).map(([, value]) => value);
 }
 
 /** Whether the script has ended by time zero, and left the server alone in its container. */

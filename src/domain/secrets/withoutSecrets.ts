@@ -12,7 +12,7 @@ import { optionsWithoutFreeText, serverWithoutFreeText, usersWithoutFreeText } f
 import { replaceSecrets, secretsOf } from './secretFields.ts';
 import { standInsOf } from './standIns.ts';
 import { storedOptions } from './storedOptions.ts';
-import { deploymentsOf, hasUserScripts, withoutScripts } from './userScripts.ts';
+import { deploymentsOf, hasUserScripts, shippedPasswordsOf, withoutScripts } from './userScripts.ts';
 
 type StoredRun = Pick<PreparedRun, 'scenario' | 'reading' | 'namedFaultClients'>;
 
@@ -47,10 +47,7 @@ function parsedPartOf(deployment: Deployment): Deployment {
   };
 }
 
-/**
- * For a run, and whatever else must get the same stand-ins, such as further actions. The passwords in scripts
- * that we ship are public, and stay because those scripts use them.
- */
+/** For a run, and whatever else must get the same stand-ins, such as further actions. */
 export function withoutSecrets<Value extends StoredRun>(value: Value): Value {
   const { reading, namedFaultClients } = value;
   const { deployment, next, clients } = value.scenario;
@@ -66,7 +63,6 @@ export function withoutSecrets<Value extends StoredRun>(value: Value): Value {
     ...(reading && { reading: storedOptions(reading, deployment) }),
     ...(namedFaultClients && { namedFaultClients: namedFaultClients.map(clientWithoutFreeText) }),
   };
-  const scripts = deploymentsOf(scenario).map(({ containerSetup }) => JSON.stringify(containerSetup));
-  const shipped = new Set(scripts.join().match(/[\w-]+/g));
+  const shipped = new Set(deploymentsOf(scenario).flatMap(shippedPasswordsOf));
   return replaceSecrets(parsed, standInsOf(secretsOf(parsed).filter((each) => !shipped.has(each))));
 }
