@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import { canonicalDirective } from '../../../models/redis/config/directives.ts';
-import { matchesName } from '../../util/fileGlobs.ts';
+import { matchesAsGlob } from '../../util/fileGlobs.ts';
 import type { AnsibleMachine, HostFile, PlaybookWalk } from './hosts.ts';
 import type { RenderedLine } from './jinja/render.ts';
 import { PLACEHOLDERS } from './jinja/values.ts';
@@ -34,12 +34,14 @@ export function directiveOf(line: RenderedLine): string {
 export const linesNamed = (lines: readonly RenderedLine[], directive: string): RenderedLine[] =>
   lines.filter((line) => directiveOf(line) === directive);
 
+/** The folder of a relative pattern is not known, so only its name counts. */
 export function pathsMatching({ files }: AnsibleMachine, pattern: string): string[] {
-  const isInFolder = (path: string): boolean =>
-    !pattern.startsWith('/') || posix.dirname(path) === posix.dirname(posix.normalize(pattern));
-  return [...files.keys()]
-    .filter((path) => isInFolder(path) && matchesName(posix.basename(path), posix.basename(pattern)))
-    .sort();
+  const partsOf = (path: string): string[] =>
+    pattern.startsWith('/') ? posix.normalize(path).split('/') : [posix.basename(path)];
+  const wanted = partsOf(pattern);
+  const matches = (parts: readonly string[]): boolean =>
+    parts.length === wanted.length && parts.every((part, index) => matchesAsGlob(part, wanted[index]!));
+  return [...files.keys()].filter((path) => matches(partsOf(path))).sort();
 }
 
 function withIncluded(machine: AnsibleMachine, path: string, seen: Set<string>): RenderedLine[] {

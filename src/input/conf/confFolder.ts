@@ -23,7 +23,7 @@ import {
   isVersionAtLeast,
   resolvesHostnamesOnce,
 } from '../../domain/deployment/versions/versions.ts';
-import { matchesName } from '../../util/fileGlobs.ts';
+import { isGlob, matchesAsGlob } from '../../util/fileGlobs.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { decodeText } from '../../util/parsing/decodeText.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
@@ -50,10 +50,10 @@ interface ConfFile {
   readonly folder: string;
 }
 
-/** Skips the `._` files of macOS and the `.#` lock files of Emacs. */
+/** Skips hidden files, such as the `._` files of macOS and the `.#` lock files of Emacs. */
 function filesIn(root: string, folder: string): readonly ConfFile[] {
   const names = listFolder(join(root, folder)).filter(
-    (name) => name.endsWith('.conf') && !/^\.[_#]/.test(name),
+    (name) => name.endsWith('.conf') && !name.startsWith('.'),
   );
   return names.flatMap((name) => {
     const path = join(root, folder, name);
@@ -113,7 +113,7 @@ function nodeFiles(root: string): readonly ConfFile[] {
     (file.words ?? []).flatMap(([directive, word = '']) => {
       if (directive!.toLowerCase() !== 'include') return [];
       const path = word.replace(/^["']|["']$/g, '');
-      if (!/[*?[]/.test(path)) return basename(path);
+      if (!isGlob(path)) return basename(path);
       return matchesOf(path, file.path).map((each) => resolve(localPathOf(each, file.path)));
     }),
   );
@@ -134,7 +134,7 @@ function localPathOf(path: string, file: string): string {
   if (!path.startsWith('/')) return join(dirname(file), path);
   const inFolder = join(dirname(file), basename(dirname(path)), basename(path));
   const hasFolder = pathKind(dirname(inFolder)) === 'folder';
-  const isThere = /[*?[]/.test(path) ? hasFolder : pathKind(inFolder) === 'file';
+  const isThere = isGlob(path) ? hasFolder : pathKind(inFolder) === 'file';
   const beside = join(dirname(file), basename(path));
   return isThere && pathKind(beside) === 'missing' ? inFolder : beside;
 }
@@ -142,7 +142,9 @@ function localPathOf(path: string, file: string): string {
 /** Returns the pattern itself if the files of its folder are unknown. */
 function matchesOf(pattern: string, file: string): string[] {
   const folder = dirname(localPathOf(pattern, file));
-  const names = listFolder(folder).filter((name) => matchesName(name, basename(pattern)));
+  const names = listFolder(folder).filter(
+    (name) => matchesAsGlob(name, basename(pattern)) && pathKind(join(folder, name)) !== 'folder',
+  );
   // A pattern that would include the file itself is meant for another folder.
   const isOtherFolder =
     pattern.startsWith('/') &&
@@ -159,7 +161,7 @@ function viewFrom(file: string): FileView {
       const local = localPathOf(path, file);
       if (pathKind(local) !== 'missing') return readVerbatim(local);
       const error = `the included file ${path} is not next to this one`;
-      const target = /[*?[]/.test(path) ? join(dirname(file), basename(dirname(path)), sep) : local;
+      const target = isGlob(path) ? join(dirname(file), basename(dirname(path)), sep) : local;
       return {
         error,
         hint: `copy ${target === local ? 'it' : 'them'} from the server to ${target}`,

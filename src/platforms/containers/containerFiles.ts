@@ -4,6 +4,7 @@
  */
 
 import { join, posix } from 'node:path';
+import { expandGlob } from '../../util/fileGlobs.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { type FileReadResult, listFolder, pathKind, readVerbatim } from '../../util/parsing/readFiles.ts';
 import { isWithin as isWithinFolder, realPathOf } from '../../util/paths.ts';
@@ -239,6 +240,12 @@ export function listNames(files: ContainerFiles, path: string): readonly string[
   const host = mount === undefined ? null : hostPath(mount, folder);
   for (const name of host === null ? [] : listFolder(host)) names.add(name);
   return [...names].filter((name) => entryAt(files, posix.join(folder, name)) !== null).sort();
+}
+
+/** The files that an absolute pattern matches. Redis reads nothing from a folder that it matches. */
+export function filesMatching(files: ContainerFiles, pattern: string): string[] {
+  const paths = expandGlob(pattern, (folder) => unlessFileError(() => listNames(files, folder), []));
+  return paths.filter((path) => unlessFileError(() => entryOf(files, path)?.kind !== 'folder', true));
 }
 
 function checkWritable(files: ContainerFiles, path: string): void {

@@ -9,14 +9,13 @@ import type { FileView } from '../../domain/deployment/config/confFile.ts';
 import type { FileMount } from '../../domain/deployment/deployment.ts';
 import type { ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
 import { serverHas } from '../../domain/deployment/versions/versions.ts';
-import { matchesName } from '../../util/fileGlobs.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { type FileReadResult, listFolder, pathKind } from '../../util/parsing/readFiles.ts';
 import type { StartedServer } from './container.ts';
 import {
   type ContainerFiles,
   FileError,
-  listNames,
+  filesMatching,
   mountOf,
   readFile,
   realPath,
@@ -167,17 +166,7 @@ export function serverFileView(
       }
     },
     mountOf: (path) => unlessFileError(() => mountKindOf(files, absolute(path), false), 'writable'),
-    expand: (pattern) => {
-      const full = absolute(pattern);
-      const folder = posix.dirname(full);
-      try {
-        return listNames(files, folder)
-          .filter((name) => matchesName(name, posix.basename(full)) && !name.startsWith('.'))
-          .map((name) => posix.join(folder, name));
-      } catch {
-        return [];
-      }
-    },
+    expand: (pattern) => filesMatching(files, absolute(pattern)),
   };
 }
 

@@ -1,7 +1,7 @@
 /** Translates a supervisord configuration into a shell script that starts its programs in parallel. */
 import { posix } from 'node:path';
 import type { Container, Invocation } from './container.ts';
-import { entryOf, listNames, readFile } from './containerFiles.ts';
+import { entryOf, filesMatching, readFile } from './containerFiles.ts';
 
 /** The paths that supervisord searches without `-c`. */
 const DEFAULT_CONFIG_PATHS = [
@@ -42,16 +42,7 @@ function includedFiles(
   include: IniSection | undefined,
 ): readonly string[] {
   const patterns = include?.get('files')?.split(/\s+/).filter(Boolean) ?? [];
-  return patterns.flatMap((pattern) => {
-    const full = posix.resolve(posix.dirname(path), pattern);
-    const folder = posix.dirname(full);
-    if (entryOf(files, folder)?.kind !== 'folder') return [];
-    const [begin = '', end = ''] = posix.basename(full).split('*');
-    const matches = (name: string) => name.startsWith(begin) && name.endsWith(end);
-    return listNames(files, folder)
-      .filter(matches)
-      .map((name) => posix.join(folder, name));
-  });
+  return patterns.flatMap((pattern) => filesMatching(files, posix.resolve(posix.dirname(path), pattern)));
 }
 
 /** The script that is equivalent to a supervisord invocation. Null if there is no configuration file. */

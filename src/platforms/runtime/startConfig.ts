@@ -9,11 +9,10 @@ import { readSentinelLines } from '../../domain/deployment/config/sentinelConf.t
 import type { FirstCall } from '../../domain/deployment/platforms/containerSetup.ts';
 import type { ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
 import { isVersionAtLeast } from '../../domain/deployment/versions/versions.ts';
-import { matchesName } from '../../util/fileGlobs.ts';
 import { fileStart, type Problems } from '../../util/parsing/problems.ts';
 import {
   type ContainerFiles,
-  listNames,
+  filesMatching,
   readFile,
   realPath,
   unlessFileError,
@@ -47,12 +46,7 @@ function fileViewOf(files: ContainerFiles, { folder, input }: ServerCall): FileV
         path === '-' ? input : unlessFileError(() => readFile(files, posix.resolve(folder, path)).text, null);
       return text === null ? { error: 'No such file or directory', hint: '' } : { file: path, text };
     },
-    expand(pattern) {
-      const full = posix.resolve(folder, pattern);
-      return unlessFileError(() => listNames(files, posix.dirname(full)), [])
-        .filter((name) => matchesName(name, posix.basename(full)) && !name.startsWith('.'))
-        .map((name) => posix.join(posix.dirname(full), name));
-    },
+    expand: (pattern) => filesMatching(files, posix.resolve(folder, pattern)),
   };
 }
 

@@ -239,3 +239,19 @@ describe('the ACL rules on databases of Valkey 9.1', () => {
     expect(uncheckedOf(withRule('resetdbs db=1'))).toContain('user');
   });
 });
+
+test.each([
+  ['*.conf', 'aof.conf', true],
+  ['*.conf', '.aof.conf', false],
+  ['?aof.conf', '.aof.conf', false],
+  ['[.]aof.conf', '.aof.conf', false],
+  ['.*.conf', '.aof.conf', true],
+  ['*', 'folder/aof.txt', false],
+])('as in glob(3), whether the include %s reads %s is %s', (pattern, name, isRead) => {
+  const { redis } = load({
+    ...BASE_FILES,
+    'redis-1.conf': `protected-mode no\ninclude /etc/redis/conf.d/${pattern}\n`,
+    [`conf.d/${name}`]: 'appendonly yes\n',
+  });
+  expect(redis.map(({ config }) => config.appendonly)).toEqual([isRead, false, false]);
+});
