@@ -2,6 +2,7 @@
 
 import type { ClientError, LineReference, LiveState } from '../../../domain/liveState/liveState.ts';
 import { OMITTED } from '../../../util/text/shownWords.ts';
+import { withoutArguments } from './commandArguments.ts';
 import { isSourceCode } from './sourceCode.ts';
 
 /** redis-py removes the code of an error reply, so these go by its words. Each has the code that Redis sends. */
@@ -128,6 +129,8 @@ const GENERAL_FORMS: readonly ErrorPattern[] = [
 const OF_REDIS = /redis|valkey|jedis|lettuce|sentinel|kombu|sidekiq|bullmq|:2?63[78]\d\b/i;
 const IS_ERROR =
   /error|exception|fail|\berr\b|fatal|panic|warn|cannot|unable|\bdial tcp |refused|time(?:d ?)?out|unreach/i;
+/** A field of a record whose value begins with the code of an error reply. */
+const REPLY_FIELD = /\w\\?["']?: ?\\?["'][A-Z]{3,} /;
 /** Frames of Jedis, Lettuce and redis-py that show that an error arose while they asked a Sentinel. */
 const LOOKUP_FRAME =
   /^at (.*)(?:\.initSentinels|\.sentinelGetMasterAddrByName|connectSentinel)|^File (.*) in sentinel_masters$/;
@@ -155,8 +158,6 @@ const NAME_KEY = /\bname["']?: ?["']([\w.-]+)["']|^master: ?["']?([\w-]+)["']?$/
 const SENTINELS_KEY = /\bsentinels["']?: ?\[|^sentinel:$/;
 const OPTIONS_LINES = 8;
 const ADDRESS = /((?:\d{1,3}\.){3}\d{1,3}|\b[a-z][\w.-]*)(?:\/<unresolved>)?:(\d{4,5})\b/gi;
-/** Redis and ioredis repeat the arguments of a command, which are neither errors nor addresses. */
-const ARGUMENTS = /(?:with args beginning with|\bargs\W?):.*/;
 const SOURCE_FILE = /\.(?:[cm]?[jt]s|py|go|java|rb|kt|cs)$/;
 /** The lines of one stack trace, with its causes. */
 const TRACE_LINES = 80;
@@ -237,7 +238,7 @@ export class ClientErrorReader {
 
   /** Whether the line is an error of a Redis client. Of errors that repeat, the first is kept. */
   read(whole: string, file: string, line: number): boolean {
-    const text = whole.slice(0, MAX_LINE_LENGTH).replace(ARGUMENTS, '').replaceAll("\\'", "'");
+    const text = withoutArguments(whole).slice(0, MAX_LINE_LENGTH).replaceAll("\\'", "'");
     const { lastOfRedis } = this;
     const isCause =
       /^Caused by: /.test(text) && lastOfRedis?.file === file && line - lastOfRedis.line < TRACE_LINES;
@@ -257,8 +258,9 @@ export class ClientErrorReader {
       ...OWN_FORMS,
       ...(isOfRedis && IS_ERROR.test(text) ? GENERAL_FORMS : []),
     ];
+    const mayHaveReply = IS_ERROR.test(text) || REPLY_FIELD.test(text);
     const found = [
-      ...REPLIES.filter(([pattern]) => IS_ERROR.test(text) && pattern.test(text))
+      ...REPLIES.filter(([pattern]) => mayHaveReply && pattern.test(text))
         .slice(0, 1)
         .map(([, reply]) => ({ kind: 'reply' as const, reply, name: undefined })),
       ...forms.flatMap(([kind, pattern]) => {

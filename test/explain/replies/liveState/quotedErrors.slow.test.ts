@@ -22,3 +22,59 @@ test('nor of the reply that a replica logs', () => {
   expect(json).toContain('unknown command');
   expect(json).not.toContain('tulip');
 });
+
+const MESSAGE = 'WRONGPASS invalid username-password pair or user is disabled.';
+const RECORDS = {
+  'after the command': (args) => ({
+    level: 'error',
+    error: { command: { name: 'auth', args }, message: MESSAGE },
+  }),
+  'before the command': (args) => ({ level: 50, err: { message: MESSAGE, command: { name: 'auth', args } } }),
+  'between two commands': (args) => ({
+    command: { args },
+    message: MESSAGE,
+    previous: [{ args }],
+    level: 'error',
+  }),
+  'without a level': (args) => ({ command: { name: 'auth', args }, message: MESSAGE }),
+  'with flat keys': (args) => ({ 'command.args': args, 'error.message': MESSAGE }),
+};
+const LINES = {
+  JSON: (record) => JSON.stringify(record),
+  'JSON after a prefix': (record) => `app-1  | ${JSON.stringify(record)}`,
+  "Docker's JSON": (record) => JSON.stringify({ log: `${JSON.stringify(record)}\n`, stream: 'stderr' }),
+};
+const ARGUMENTS = [
+  [],
+  ['tulip'],
+  ['a"], tulip:6379 \\', "'] ECONNREFUSED redis tulip:6379"],
+  [['tulip:6379'], { type: 'Buffer', data: [1, 2] }],
+  ['tulip'.repeat(1000)],
+  'tulip:6379',
+  null,
+];
+const findingsOf = (line) => explainPastes({ 'app.log': `${line}\n` }).findings;
+
+test.each(Object.keys(RECORDS).flatMap((record) => Object.keys(LINES).map((line) => [record, line])))(
+  'arguments do not change an error %s in %s',
+  (record, line) => {
+    const findingsWith = (args) => findingsOf(LINES[line](RECORDS[record](args)));
+    const expected = findingsWith(undefined);
+    expect(JSON.stringify(expected)).toContain('WRONGPASS');
+    for (const args of ARGUMENTS) expect(findingsWith(args)).toEqual(expected);
+  },
+);
+
+test('nor an error that JavaScript has printed as an object', () => {
+  const lineWith = (args) => `error: { command: { name: 'auth', ${args} }, message: '${MESSAGE}' }`;
+  expect(findingsOf(lineWith("args: [ 'a ], tulip:6379', 2 ]"))).toEqual(findingsOf(lineWith('')));
+});
+
+test.each([
+  JSON.stringify(RECORDS['after the command'](['tulip']), null, 2),
+  `{'level': 'error', 'args': ('tulip',), 'message': '${MESSAGE}'}`,
+])('an indented record, and one of Python, are explained: %s', (text) => {
+  const json = JSON.stringify(explainPastes({ 'app.log': `${text}\n` }));
+  expect(json).toContain('WRONGPASS');
+  expect(json).not.toContain('tulip');
+});
