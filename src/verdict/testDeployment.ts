@@ -128,7 +128,7 @@ async function judgeTest(
 ): Promise<JudgedTest> {
   const { plan, summary } = test;
   const { space } = plan;
-  const hasPassed = !summary.interrupted && verdictOfSearch(summary, []) === 'PASS';
+  const hasPassed = verdictOfSearch(summary, []) === 'PASS';
   const ownLibraries = hasPassed ? await testOwnLibraries(test, setup) : [];
   const splitVote = await interruptibly(() => splitVoteOfSearch(plan, summary));
   const operations = await interruptibly(() => operationsOf(prepared, test));
@@ -154,8 +154,10 @@ async function judgeTest(
   const knownFailures = summary.interrupted
     ? startFailuresOf(prepared.scenario.deployment)
     : await interruptibly(() => withFileOverrides(files, () => gatherEvidence('test', facts)));
-  const verdict = verdictOfSearch(summary, knownFailures);
-  return { ...test, verdict, knownFailures, operations, ownLibraries, splitVote };
+  // Ctrl-C may also have cut short one of the further tests above.
+  const whole = { ...summary, interrupted: summary.interrupted || setup.stop.aborted };
+  const verdict = verdictOfSearch(whole, knownFailures);
+  return { ...test, summary: whole, verdict, knownFailures, operations, ownLibraries, splitVote };
 }
 
 /** By default no run is shrunk, and only a failed check gets a counterexample. */

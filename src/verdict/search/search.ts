@@ -346,14 +346,14 @@ export function isRequested({ requirement, property }: Check): boolean {
 const STATUSES = { held: 'passed', falsified: 'failed', 'not tested': 'unexercised' } as const;
 
 export function verdictOfSearch(
-  { findings, areFaultsTooShort, unfinishedPart, missedSelection }: SearchSummary,
+  { findings, areFaultsTooShort, unfinishedPart, missedSelection, interrupted }: SearchSummary,
   knownFailures: readonly KnownFailure[],
 ): Verdict {
   const checks = findings.map(({ check, verdict }) => ({
     status: STATUSES[verdict],
     isRequested: isRequested(check),
   }));
-  if (areFaultsTooShort || unfinishedPart || missedSelection)
+  if (areFaultsTooShort || unfinishedPart || missedSelection || interrupted)
     checks.push({ status: 'unexercised', isRequested: true });
   return decideVerdict(checks, knownFailures);
 }

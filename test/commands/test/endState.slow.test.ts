@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { testJunit } from '../../../src/commands/test/report/ciOutputs.ts';
 import { prepare } from '../../../src/load/prepare.ts';
+import { testDeployment } from '../../../src/verdict/testDeployment.ts';
 import { runCli } from '../../support/cli.ts';
-import { judgeTest } from '../../support/judging.ts';
+import { judgeTest, setupOf } from '../../support/judging.ts';
 import { runWithoutFix } from '../../support/stages.ts';
 
 const faultsWith = (crashAt) => ['add-node redis-3 at 10s', `crash @master at ${crashAt}`];
@@ -45,4 +46,12 @@ test('a master that stays down is no warning, but an interrupted test has no pas
   expect(junitOf(false)).toMatch(passedCase);
   expect(junitOf(true)).not.toMatch(passedCase);
   expect(junitOf(true)).toContain('<failure message="interrupted after 2 runs">');
+});
+
+test('an interruption after the search, which cuts further tests short, prevents a PASS', async () => {
+  const controller = new AbortController();
+  const setup = { ...setupOf({ runs: 2 }), stop: controller.signal };
+  const { judge } = await testDeployment(prepare('example:basic', { fault: faultsWith('40s') }), setup);
+  controller.abort();
+  expect(await judge()).toMatchObject({ verdict: 'INCONCLUSIVE', summary: { interrupted: true } });
 });

@@ -117,6 +117,23 @@ it('an interrupted search keeps its finished runs and counterexamples, and exits
   expect(readdirSync(out)).toEqual(['counterexample-one-writable-master.yaml']);
 });
 
+it.each(['', '--verbose', '--json', '--all-properties'])(
+  'an interrupted test in which no check has failed is INCONCLUSIVE: %s',
+  async (option) => {
+    const controller = new AbortController();
+    const { text, status } = await outcomeOf(`${DEPLOYMENT} --runs 100000 --workers 1 ${option}`.trim(), {
+      signal: controller.signal,
+      isTTY: true,
+      onError: (chunk) => {
+        if (/ [1-9]\d* of 100,?000 runs/.test(chunk)) controller.abort();
+      },
+    });
+    expect(status).toBe(130);
+    expect(text).toContain('INCONCLUSIVE');
+    expect(text).not.toMatch(/PASS|WARN/);
+  },
+);
+
 it('a search interrupted before it starts reports that nothing was run', async () => {
   const { text, err, status } = await outcomeOf(`${DEPLOYMENT} --runs 5`, {
     signal: AbortSignal.abort(),

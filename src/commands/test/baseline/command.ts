@@ -257,6 +257,7 @@ async function compare(
     return explained;
   };
   const judged = await judgeChange(change, tests, request.accept ?? [], explain, out);
+  if (host.interrupted.aborted) throw new InterruptedError('Interrupted.');
   const inRepository = <Value>(value: Value): Value =>
     JSON.parse(
       JSON.stringify(value, (_, each) =>

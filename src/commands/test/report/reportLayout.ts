@@ -74,9 +74,12 @@ export function inconclusiveSentences({
   areFaultsTooShort,
   unfinishedPart,
   missedSelection,
+  interrupted,
 }: SearchSummary): string[] {
   const failed = findings.find(({ verdict }) => verdict === 'falsified');
   if (failed) return [`"${failed.check.name}" fails, but that may rest on input that is not known.`];
+  if (interrupted)
+    return [`The test was interrupted after ${pluralize(runs, 'run')}, in which no check failed.`];
   if (missedSelection) return [`The timeline needs ${missedSelection}.`];
   if (unfinishedPart) return [`The run ends ${unfinishedPart}. Lengthen or remove the scenario's duration.`];
   const untested = findings.flatMap(({ check, verdict }) => (verdict === 'not tested' ? check : []));
