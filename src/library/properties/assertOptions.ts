@@ -49,8 +49,8 @@ export interface Evidence {
   };
 }
 
-/** Overrides what would distort a share: the bias towards the ends of each range, and settings of `fc.configureGlobal`. */
-const INDEPENDENT_DRAWS = { unbiased: true, ignoreEqualValues: false, skipEqualValues: false, examples: [] };
+/** Overrides what would distort a share: the bias towards the ends of each range, and the examples of `fc.configureGlobal`. */
+const INDEPENDENT_DRAWS = { unbiased: true, examples: [] };
 
 export const ASSERT_OPTIONS: OptionChecks<AssertOptions> = {
   seed: expecting('an integer', Number.isInteger),

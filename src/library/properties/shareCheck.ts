@@ -16,6 +16,17 @@ const EXPECTED_RARE_CASES = 50;
 
 const rarerRateOf = (share: number): number => Math.min(share, 1 - share);
 
+/** The number makes equal values differ, so that no plug-in or setting of fast-check leaves one out. */
+export interface NumberedCase {
+  readonly index: number;
+  readonly values: unknown;
+}
+
+const changedCasesError = (): Error =>
+  new Error(
+    'holdsIn cannot measure the share, because a plug-in of fast-check skips, repeats or replaces cases.\nFix: pass that plug-in only to the tests that need it, and do not install it globally.',
+  );
+
 export class ShareCheck {
   /** False once the verdict stands, so that shrinking does not count. */
   isCounting = true;
@@ -48,16 +59,22 @@ export class ShareCheck {
   }
 
   /** The arguments of `fc.check` for the cases that count. `property` must call `count`, and never fail. */
-  counting<Checked extends { run(values: never): unknown }>(
-    property: Checked,
-  ): [Checked, Record<string, unknown>] {
-    const run = (values: never): unknown => {
+  counting<Checked extends fc.IRawProperty<unknown>>(property: Checked): [Checked, Record<string, unknown>] {
+    let drawn = 0;
+    const generate = (random: fc.Random): fc.Value<NumberedCase> =>
+      new fc.Value({ index: drawn++, values: property.generate(random).value_ }, undefined);
+    const run = ({ index, values }: NumberedCase): unknown => {
       if (this.#isOver()) return new fc.PreconditionFailure(true);
-      this.#draws++;
+      if (index !== this.#draws++) throw changedCasesError();
       return property.run(values);
     };
-    const parameters = { ...parametersOf(this.#options), numRuns: this.#maxRuns, endOnFailure: true };
-    return [{ ...property, run }, parameters];
+    const parameters = {
+      ...parametersOf(this.#options),
+      path: '',
+      numRuns: this.#maxRuns,
+      endOnFailure: true,
+    };
+    return [{ ...property, generate, run }, parameters];
   }
 
   /** A run that has not exercised the property is no case for or against it. */

@@ -5,7 +5,7 @@ import { SituationCoverage } from '../coverage.ts';
 import { nextRunOf, sampleText, withNextRun } from '../furtherRuns.ts';
 import { MAX_ERROR_LINES, shortMessage } from '../shortMessage.ts';
 import { type AssertOptions, type Evidence, parametersOf } from './assertOptions.ts';
-import { ShareCheck } from './shareCheck.ts';
+import { type NumberedCase, ShareCheck } from './shareCheck.ts';
 
 type CheckDetails = fc.RunDetails<unknown>;
 
@@ -36,7 +36,11 @@ export class TestEvidence {
       const counted = yield this.#share.counting(property);
       const replay = this.#share.endCounting(counted.seed);
       // A global `timeout` of fast-check fails a case that the share has not counted.
-      if (counted.counterexample !== null) return counted;
+      if (counted.counterexample !== null)
+        return {
+          ...counted,
+          counterexample: (counted.counterexample as NumberedCase).values,
+        } as CheckDetails;
       return replay === null ? ({ ...counted, failed: false } as CheckDetails) : yield [property, replay];
     }
     const parameters = parametersOf(this.#options);

@@ -78,16 +78,33 @@ test('a low share fails even if its failing case holds when it is repeated', () 
 describe('with a global configuration of fast-check', () => {
   afterEach(() => fc.resetConfigureGlobal());
 
-  test.each([{ ignoreEqualValues: true }, { skipEqualValues: true }, { examples: Array(200).fill([1]) }])(
-    'the share is that of independent draws (%#)',
-    (configuration) => {
-      const property = fc.property(fc.oneof(fc.constant(-1), fc.nat()), (number) => number >= 0);
-      const check = () => assertProperty(property, { holdsIn: 0.9, seed: 1 });
-      const [expected] = messageOf(check).split('\n');
-      fc.configureGlobal(configuration);
-      expect(check).toThrow(expected);
-    },
-  );
+  test.each([
+    { ignoreEqualValues: true },
+    { skipEqualValues: true },
+    { examples: Array(200).fill([1]) },
+    { plugins: [fc.ignoreEqualValues()] },
+    { plugins: [fc.skipEqualValues()] },
+    { plugins: [fc.unbiased(), fc.beforeEach(() => {})] },
+    { path: '7' },
+  ])('the share is that of independent draws (%#)', (configuration) => {
+    const property = fc.property(fc.oneof(fc.constant(-1), fc.nat()), (number) => number >= 0);
+    const check = () => assertProperty(property, { holdsIn: 0.9, seed: 1 });
+    const [expected] = messageOf(check).split('\n');
+    fc.configureGlobal(configuration);
+    expect(check).toThrow(expected);
+  });
+
+  test.each(
+    Object.entries({
+      skips: { decorateRun: (run) => (values) => (/-1/.test(fc.stringify(values)) ? null : run(values)) },
+      repeats: { decorateRun: (run) => (values) => run(values) ?? run(values) },
+      replaces: { decorateGenerate: () => () => new fc.Value([1], undefined) },
+    }),
+  )('no share is measured if a plug-in %s cases', (_, plugin) => {
+    fc.configureGlobal({ plugins: [() => plugin] });
+    const property = fc.property(fc.oneof(fc.constant(-1), fc.nat()), (number) => number >= 0);
+    expect(() => assertProperty(property, { holdsIn: 0.9, seed: 1 })).toThrow(/^holdsIn cannot measure/);
+  });
 
   test('a case that times out fails the test, although the share is high enough', async () => {
     fc.configureGlobal({ timeout: 1000 });
