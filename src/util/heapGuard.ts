@@ -43,7 +43,7 @@ function usedBytes(): number {
   );
 }
 
-export function collectGarbage(): void {
+function collectGarbage(): void {
   node!.getBuiltinModule('node:v8').setFlagsFromString('--expose-gc');
   node!.getBuiltinModule('node:vm').runInNewContext('gc')();
 }

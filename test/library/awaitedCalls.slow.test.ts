@@ -1,8 +1,12 @@
 import { spawnSync } from 'node:child_process';
+import { EventEmitter, once } from 'node:events';
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { stripVTControlCharacters } from 'node:util';
+import { Redis } from 'ioredis';
 import { describe, expect, test } from 'vitest';
+import { errorsOfFile } from '../../src/library/awaitedCalls.ts';
 import { forAllFaults, withCluster } from '../../src/testing.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 
@@ -22,16 +26,21 @@ const CALLS = {
 
 const RUNNERS = { vitest: [resolve('node_modules/vitest/vitest.mjs'), 'run'], 'node:test': ['--test'] };
 
-function runTests(runner, ...bodies) {
+function testFile(runner, ...bodies) {
   const tests = bodies.map((body) => `test('slip', async () => { ${body} });`);
-  const cwd = writeFiles({
-    'slip.test.mjs': [`import { test } from '${runner}';`, IMPORTS, ...tests].join('\n'),
-  });
+  return [`import { test } from '${runner}';`, IMPORTS, ...tests].join('\n');
+}
+
+const runTests = (runner, ...bodies) =>
+  runFiles(RUNNERS[runner], { 'slip.test.mjs': testFile(runner, ...bodies) });
+
+function runFiles(args, files) {
+  const cwd = writeFiles(files);
   mkdirSync(join(cwd, 'node_modules'));
   symlinkSync(resolve('.'), join(cwd, 'node_modules/sentinelsim'));
   for (const name of ['vitest', 'fast-check'])
     symlinkSync(resolve('node_modules', name), join(cwd, 'node_modules', name));
-  const { status, stdout, stderr } = spawnSync(process.execPath, [...RUNNERS[runner], 'slip.test.mjs'], {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [...args, ...Object.keys(files)], {
     cwd,
     encoding: 'utf8',
   });
@@ -52,32 +61,71 @@ test.each(
   Object.entries({
     'cluster.sleep': (cluster) => cluster.sleep('1s'),
     'cluster.waitFor': (cluster) => cluster.waitFor('+sdown'),
+    'cluster.app': (cluster) => cluster.app('worker', () => cluster.sleep('1s').then(() => 1)),
+  }),
+)('a body that ends before %s fails', async (name, call) => {
+  await expect(withCluster((cluster) => void call(cluster))).rejects.toThrow(`${name}() was not awaited`);
+});
+
+test.each(
+  Object.entries({
+    'cluster.sleep': (cluster) => cluster.sleep('1s'),
     'cluster.load': (cluster) => cluster.load(() => 1),
     'cluster.outside': (cluster) => cluster.outside(() => 1),
     withCluster: () => withCluster(() => 1),
     forAllFaults: () => forAllFaults({ numRuns: 1 }, () => true),
   }),
-)('a body that drops the result of %s fails', async (name, call) => {
-  const text = `${name}() was not awaited`;
-  await expect(withCluster((cluster) => void call(cluster))).rejects.toThrow(text);
-  const waitsForOtherWork = (cluster) => {
-    call(cluster);
-    return cluster.sleep('2s');
-  };
-  await expect(withCluster(waitsForOtherWork)).rejects.toThrow(text);
+)('a result of %s that has ended in a body must be awaited after it', async (name, call) => {
+  let kept: Promise<unknown>;
+  await withCluster(async (cluster) => {
+    kept = call(cluster);
+    const redis = new Redis({ sentinels: cluster.sentinels, name: cluster.masterName });
+    await cluster.sleep('2s');
+    await redis.set('key', 'value');
+    redis.disconnect();
+  });
+  expect(errorsOfFile().map(({ message }) => message)).toEqual([expect.stringContaining(name)]);
+  await kept;
+  expect(errorsOfFile()).toEqual([]);
 });
 
-test('a dropped result is noticed while V8 optimises a function that has seen it', () => {
-  const program = `import { withCluster } from './dist/src/testing.js';
-    for (let round = 0; round < 10; round++)
-      await withCluster((cluster) => {
-        const source = \`return (n) => { let sum = \${round}; while (n--) sum += n; return dropped && sum; }\`;
-        const hot = new Function('dropped', source)(cluster.sleep('1s'));
-        for (let call = 0; call < 3000; call++) hot(50);
-      }).catch((error) => console.log(error.message));`;
-  const flags = ['--concurrent-recompilation-delay=50', '--input-type=module', '--eval'];
-  const { stdout } = spawnSync(process.execPath, [...flags, program], { encoding: 'utf8' });
-  expect(stdout.match(/was not awaited/g)).toHaveLength(10);
+/** Starts a loop that the end of the body stops during `work`. */
+async function paced(cluster, work) {
+  for (;;) {
+    const pace = cluster.sleep('100ms');
+    await work();
+    await pace;
+  }
+}
+
+const WORK = {
+  'the cluster': (cluster) => cluster.sleep('1h'),
+  'a timer': () => setTimeout(700),
+  'an event': () => once(new EventEmitter(), 'job'),
+  'a reply': (_, redis) => redis.blpop('jobs', 0),
+  'a connection': (_, redis) =>
+    redis
+      .duplicate({ name: 'other' })
+      .on('error', () => {})
+      .get('key'),
+};
+
+describe.each(Object.entries(WORK))('with a loop that waits for %s', (_, work) => {
+  const runWith = (end) =>
+    withCluster(async (cluster) => {
+      const redis = new Redis({ sentinels: cluster.sentinels, name: cluster.masterName });
+      paced(cluster, () => work(cluster, redis)).catch(() => {});
+      await cluster.sleep('2s');
+      end(cluster);
+    });
+
+  test('its results count as awaited', async () => {
+    await runWith(() => {});
+    expect(errorsOfFile()).toEqual([]);
+  });
+
+  test('those of the body do not', () =>
+    expect(runWith((cluster) => cluster.sleep('1s'))).rejects.toThrow('was not awaited'));
 });
 
 test('a result may be awaited later, or lose a race', async () => {
@@ -101,6 +149,10 @@ describe.each(Object.keys(RUNNERS))('under %s', (runner) => {
   test.each([
     ['withCluster() was not awaited', `kept = ${CALLS.withCluster};`],
     ['cluster.sleep() was not awaited', "await withCluster((cluster) => { kept = cluster.sleep('1s'); });"],
+    [
+      'cluster.load() was not awaited',
+      "await withCluster((c) => { c.load(() => 1); return c.sleep('1s'); });",
+    ],
     ['redis-1 rejected the command', "defineCluster().start().inject({ command: ['redis-1', 'AUHT'] });"],
   ])('the end of the tests tells that %s', { tags: 'long' }, (text, body) => {
     expect(runTests(runner, body)).toMatchObject({ status: 1, output: expect.stringContaining(text) });
@@ -114,4 +166,25 @@ describe.each(Object.keys(RUNNERS))('under %s', (runner) => {
     });`;
     expect(runTests(runner, `kept = ${CALLS.withCluster};`, paced, 'await kept;').status).toBe(0);
   });
+});
+
+test('each file is checked if Vitest loads the library only once', { tags: 'long' }, () => {
+  const file = testFile('vitest', 'withCluster(() => 1);');
+  const config = 'export default { test: { server: { deps: { external: [/dist/] } } } };';
+  const args = [...RUNNERS.vitest, '--no-isolate', '--maxWorkers', '1'];
+  const { output } = runFiles(args, { 'a.test.mjs': file, 'b.test.mjs': file, 'vitest.config.mjs': config });
+  expect(stripVTControlCharacters(output)).toMatch(/Test Files +2 failed/);
+});
+
+test('under Jest, a call is among the errors of the file until it is awaited', () => {
+  const program = `const { unhandledErrors } = (globalThis[Symbol('JEST_STATE_SYMBOL')] = { unhandledErrors: [] });
+    const { withCluster } = await import('./dist/src/testing.js');
+    const result = withCluster(() => 1);
+    console.log(unhandledErrors.length);
+    await result;
+    console.log(unhandledErrors.length);`;
+  const { stdout } = spawnSync(process.execPath, ['--input-type=module', '--eval', program], {
+    encoding: 'utf8',
+  });
+  expect(stripVTControlCharacters(stdout)).toBe('1\n0\n');
 });

@@ -2,14 +2,21 @@
 
 import { createStream, drawUint32, type RandomStream } from '../../../../../models/random.ts';
 import type { World } from '../../../../engine/world.ts';
-import { checkAtExit, forgottenCallAmong, type UnusedCalls } from '../../../../library/awaitedCalls.ts';
 import type { Simulation } from '../../../../simulation/run/simulation.ts';
 import { EventReader } from '../../../../simulation/view/clusterEvents.ts';
 import type { ExternalSimulation } from '../../external/externalSimulation.ts';
 import { ExternalWrites } from '../../external/externalWrites.ts';
 import { loadScriptEngine } from '../../scripting/luaEngine.ts';
+import { BodyCalls } from './bodyCalls.ts';
 import type { ConnectionLog } from './connectionLog.ts';
-import { isOutside, type RunningTest, runInContext, runOutside, type SimulatedContext } from './context.ts';
+import {
+  isOutside,
+  type RunningTest,
+  runInContext,
+  runOutside,
+  type SimulatedContext,
+  simulatedContext,
+} from './context.ts';
 import { LoopbackServers } from './loopbackServers.ts';
 import { NodeAddresses } from './nodeAddresses.ts';
 import { OutsideWork } from './outsideWork.ts';
@@ -44,7 +51,7 @@ export class ApplicationTestRun implements RunningTest, LoopOwner {
   readonly connections: ConnectionLog[] = [];
   readonly openConnections = new Set<ConnectionLog>();
   readonly awaitedEvents = new Set<{ readonly text: string }>();
-  readonly unusedCalls: UnusedCalls = new Set();
+  readonly unusedCalls: BodyCalls = new BodyCalls(() => simulatedContext()?.run === this);
   isOver = false;
   /** True under `forAllFaults`, which prints the timeline of a failed run itself. */
   isPartOfSearch = false;
@@ -77,11 +84,9 @@ export class ApplicationTestRun implements RunningTest, LoopOwner {
       this.#settle = resolve;
       this.#watch = new RealWorkWatch(this);
       const finish = (value: Awaited<Value>) => {
-        const forgotten = forgottenCallAmong(this.unusedCalls);
-        if (forgotten !== undefined) return this.fail(forgotten);
-        // A client may outlive the run, and with it the code that waits for its reply and holds a result.
-        if (!this.connections.some(({ isWaiting }) => isWaiting)) checkAtExit(this.unusedCalls);
-        this.#end({ value });
+        if (this.isOver) return;
+        const error = this.unusedCalls.errorAtEnd();
+        this.#end(error === undefined ? { value } : { error });
       };
       runInContext(context, async () => {
         try {
@@ -107,6 +112,7 @@ export class ApplicationTestRun implements RunningTest, LoopOwner {
     releaseTimerIds(this.loop);
     this.#watch!.stop();
     this.#outsideWork.stop();
+    this.unusedCalls.stop();
     for (const cleanUp of this.#cleanUps.splice(0)) cleanUp();
     this.#settle(outcome as BodyOutcome<never>);
   }
