@@ -10,6 +10,7 @@ import { COMPARE } from './addons/compare/index.ts';
 import { IMPORT, loadExplainLogs, loadIncidentReader, SNAPSHOT } from './addons/incidents/index.ts';
 import { REHEARSE, SHELL } from './addons/runbooks/index.ts';
 import type { Command, CommandHost, CommandRequest } from './cli/command.ts';
+import { withOutputsOf } from './cli/commandPaths.ts';
 import { parseCommandLine, type TextRequest } from './cli/parseArguments.ts';
 import { createWarnOnce, type Output, type OutputStream, printText, wantsColour } from './cli/printing.ts';
 import { reportError } from './cli/reportError.ts';
@@ -73,6 +74,11 @@ async function dispatch(args: readonly string[], host: ProcessHost): Promise<num
     return 0;
   }
   const command = COMMANDS.find(({ name }) => name === parsed.command)!;
+  return withOutputsOf(command, parsed, () => runRequest(command, parsed, host));
+}
+
+async function runRequest(command: Command, parsed: CommandRequest, host: ProcessHost): Promise<number> {
+  const plain = plainOutput(host);
   const request = await resolveTargets(command, parsed, plain);
   const runCount = command.runCount?.(request);
   if (runCount !== 'few') tuneV8ForManyRuns(runCount === 'hundreds');

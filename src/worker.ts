@@ -6,6 +6,7 @@ import { tuneV8ForManyRuns } from './cli/v8Flags.ts';
 import type { TaskRequest, WorkerReply, WorkerSetup } from './experiment/pool/processPool.ts';
 import { sentError } from './experiment/pool/sentError.ts';
 import { COMMANDS } from './main.ts';
+import { takeReadPaths } from './util/firstReads.ts';
 
 type TaskHandler = (task: never) => unknown;
 
@@ -16,7 +17,7 @@ async function handlerOf({ name, data }: WorkerSetup): Promise<TaskHandler> {
 
 function replyTo(task: unknown, perform: TaskHandler): WorkerReply {
   try {
-    return { result: perform(task as never) };
+    return { result: perform(task as never), readPaths: takeReadPaths() };
   } catch (error) {
     return sentError(error);
   }

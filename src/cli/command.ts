@@ -49,6 +49,8 @@ export interface Command<Request extends CommandRequest = CommandRequest> {
   readonly readsCommandsFromInput?: true;
   /** A target may be the URL of a running cluster. */
   readonly takesUrl?: true;
+  /** Option → the file that it names, which the command writes with `writeOutput`. */
+  outputFiles?(request: Request): Readonly<Record<string, string | undefined>>;
   /** Where scenarios are saved. They refer to the snapshot of a URL, so it goes there too. */
   scenarioFolder?(request: Request): { readonly path: string; readonly option: string } | null;
 }

@@ -3,6 +3,7 @@ import { isAccepted, type Verdict } from '../domain/verdict/verdict.ts';
 
 export const EXIT_OK = 0;
 export const EXIT_FAILED = 1;
+export const EXIT_BAD_INPUT = 2;
 export const EXIT_INTERRUPTED = 130;
 
 export const FAIL_ON_LEVELS = ['error', 'warning', 'never'] as const;

@@ -3,11 +3,9 @@
 import { EnvironmentError, InterruptedError, isSystemError } from '../util/environmentError.ts';
 import { isInputError } from '../util/parsing/diagnostic.ts';
 import { VERSION } from '../util/version.ts';
-import { EXIT_INTERRUPTED } from './exitStatus.ts';
+import { EXIT_BAD_INPUT, EXIT_INTERRUPTED } from './exitStatus.ts';
 import { type Output, printDiagnostics, printToStderr } from './printing.ts';
 import { UsageError } from './usageError.ts';
-
-const EXIT_BAD_INPUT = 2;
 
 const EXIT_INTERNAL = 70;
 

@@ -3,24 +3,10 @@ import { resolveExample } from '../util/parsing/examples.ts';
 import { readText } from '../util/parsing/readFiles.ts';
 import { isStream } from '../util/parsing/streamPaths.ts';
 import type { Command, CommandRequest } from './command.ts';
+import { INPUT_KEYS } from './commandPaths.ts';
 import { URL_OPTION_NAMES } from './options/urlOptions.ts';
 import type { Output } from './printing.ts';
 import { UsageError } from './usageError.ts';
-
-/** The keys of all requests that name input files. */
-const INPUT_KEYS = [
-  'target',
-  'targets',
-  'baseline',
-  'moreTargets',
-  'file',
-  'files',
-  'deployment',
-  'scenario',
-  'recordings',
-  'logs',
-  'faults',
-];
 
 function resolved(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(resolved);

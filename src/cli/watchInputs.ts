@@ -2,6 +2,7 @@
 import { fstatSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { commitOutputs, discardOutputs } from '../util/files/outputFiles.ts';
 import { isInputError } from '../util/parsing/diagnostic.ts';
 import { pathKind, startRecordingPaths } from '../util/parsing/readFiles.ts';
 import { isWithin } from '../util/paths.ts';
@@ -97,11 +98,13 @@ export async function watchInputs(
     let reads: WatchedInput[];
     try {
       await work();
+      commitOutputs();
     } catch (error) {
       // No edit of a file corrects an option.
       if (!isInputError(error) || error.diagnostics.every(({ at }) => at.file.startsWith('--'))) throw error;
       printDiagnostics(output, error.diagnostics);
     } finally {
+      discardOutputs();
       reads = endRecording().map((read) => watched(read, folder, written));
     }
     if (!interrupted.aborted) printToStderr(output, 'Watching for changes. Ctrl-C ends.');

@@ -1,11 +1,11 @@
 /** Writes the page of `--html`. It is meant to be shared, so it names no folder of the author's machine. */
 import { dirname, isAbsolute, join, sep } from 'node:path';
-import { writeFile } from '../util/files/writeFiles.ts';
+import { writeOutput } from '../util/files/outputFiles.ts';
 import { html } from '../util/html/markup.ts';
 import { withExampleNames } from '../util/text/exampleNames.ts';
 
 /** The absolute paths in `request` become relative to the working folder if they are in it, and else to their own. */
-export function writeReportPage(file: string, page: string, request: object): void {
+export function writeReportPage(page: string, request: object): void {
   const workingFolder = join(process.cwd(), sep);
   const folders = Object.values({ ...request, html: null })
     .flat()
@@ -23,5 +23,5 @@ export function writeReportPage(file: string, page: string, request: object): vo
   const pattern = new RegExp(`(?<![\\w./:<-])(?:${sources.join('|')})`, 'g');
   // The embedded lab follows the report, and its paths are those of the simulated servers.
   const shared = page.replace(/^.*?<\/main>/s, (report) => withExampleNames(report).replace(pattern, ''));
-  writeFile(file, shared, '--html');
+  writeOutput('--html', shared);
 }

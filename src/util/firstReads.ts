@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 
 export const readPaths = new Set<string>();
+let listener: ((path: string) => void) | null = null;
 let bytesByPath: Map<string, Uint8Array> | null = null;
 
 /** During `work`, a file is read from disk only once, and `replaceFiles` refuses one that has changed since. */
@@ -16,8 +17,23 @@ export async function withFirstReads<Result>(work: () => Promise<Result>): Promi
 
 export const firstReadOf = (path: string): Uint8Array | undefined => bytesByPath?.get(resolve(path));
 
-export function rememberRead(path: string, bytes: Uint8Array): Uint8Array {
-  readPaths.add(resolve(path));
+export function rememberBytes(path: string, bytes: Uint8Array): void {
   bytesByPath?.set(resolve(path), bytes);
-  return bytes;
+}
+
+export function onInputRead(check: typeof listener): void {
+  listener = check;
+}
+
+/** Also for what another thread or process has read. Throws if an output option names the file. */
+export function rememberInput(path: string): void {
+  readPaths.add(resolve(path));
+  listener?.(path);
+}
+
+/** What a worker has read since the last call, for the main thread. */
+export function takeReadPaths(): string[] {
+  const paths = [...readPaths];
+  readPaths.clear();
+  return paths;
 }

@@ -10,7 +10,7 @@ import { createLabInput } from '../../src/lab/createLabInput.ts';
 import { embedScenario, runResultJson } from '../../src/lab/embeddedScenario.ts';
 import { inputScriptsOf } from '../../src/lab/inputScripts.ts';
 import { embedLab, runLink } from '../../src/lab/report/embeddedLab.ts';
-import { exportLab } from '../../src/lab/report/exportLab.ts';
+import { selfContainedPage } from '../../src/lab/report/exportLab.ts';
 import { decodeShareLink } from '../../src/lab/shareLink.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
@@ -279,7 +279,7 @@ timeline:
 
   test('an exported page loads its lessons and on-demand scripts without any request', async () => {
     const file = join(temporaryFolder(), 'lab.html');
-    exportLab(file, [], pathToFileURL(`${folder}/`), true);
+    writeFileSync(file, selfContainedPage([], pathToFileURL(`${folder}/`), true));
     const page = await browser.newPage({ reducedMotion: 'reduce', offline: true });
     page.setDefaultTimeout(120_000);
     page.on('pageerror', (error) => errors.push(error.message));

@@ -3,8 +3,9 @@
 import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
+import { withOutputsOf } from '../../src/cli/commandPaths.ts';
 import { rememberTypedArgs } from '../../src/cli/typedOptions.ts';
-import { runCommandLine } from '../../src/main.ts';
+import { COMMANDS, runCommandLine } from '../../src/main.ts';
 import { onIgnoredFlags } from '../../src/util/parsing/ignoredFlags.ts';
 import { commandHost } from './commandHost.ts';
 
@@ -35,6 +36,14 @@ export function withHost<Status>(
   previousCall = call.catch(() => {});
   return call;
 }
+
+/** For a command, or a stage of one, that a test calls itself. */
+export const withOutputs = (request, work) =>
+  withOutputsOf(
+    COMMANDS.find(({ name }) => name === request.command),
+    request,
+    async () => work(),
+  );
 
 export const runCli = (args: readonly string[], { input = '', ...options } = {}) =>
   withHost(

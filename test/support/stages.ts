@@ -13,7 +13,7 @@ import { explainWithProgress } from '../../src/commands/test/report/progress.ts'
 import { COMMANDS, parseArguments } from '../../src/main.ts';
 import { prepareDespiteFailedStarts } from '../../src/verdict/check/failedStarts.ts';
 import { maxFailingEventsOf } from '../../src/verdict/search/eventLimits.ts';
-import { parseOutput, runCli, withHost } from './cli.ts';
+import { parseOutput, runCli, withHost, withOutputs } from './cli.ts';
 import { commandHost } from './commandHost.ts';
 import { judgeTest } from './judging.ts';
 
@@ -43,7 +43,7 @@ const withExplanation =
       const plan = buildSearchPlan(request, base);
       const judged = await judgeTest(base, request, { plan, maxFailingEvents: maxFailingEventsOf(plan) });
       const test = await explain(base, judged, request, host);
-      return reportTest({ ...test, warnings: [] }, request, host);
+      return withOutputs(request, () => reportTest({ ...test, warnings: [] }, request, host));
     }, options);
   };
 
@@ -67,10 +67,15 @@ export async function runInFormats(args, formats, options = {}) {
   const [run, report] = STAGES[args[0]];
   const outputs = [];
   await withHost(async (host) => {
-    const result = await run(await requestOf(calls[0], host), host);
+    const first = await requestOf(calls[0], host);
+    let result;
+    await withOutputs(first, async () => {
+      result = await run(first, host);
+    });
     for (const each of calls) {
       const { printed, ...ownHost } = commandHost();
-      const status = await report(result, await requestOf(each, ownHost), ownHost);
+      const request = await requestOf(each, ownHost);
+      const status = await withOutputs(request, () => report(result, request, ownHost));
       outputs.push({ status, out: printed.out, err: host.printed.err + printed.err });
     }
   }, options);

@@ -15,8 +15,7 @@ import { exceededLimitOf } from '../../domain/scenario/scenarioLimits.ts';
 import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
 import { inProcessMsFor, Workers } from '../../experiment/pool/workers.ts';
 import { prepare } from '../../load/prepare.ts';
-import { openFileWriter } from '../../util/files/fileWriter.ts';
-import { assertWritableFile } from '../../util/files/writeFiles.ts';
+import { writeOutput } from '../../util/files/outputFiles.ts';
 import { formatDiagnostic } from '../../util/parsing/diagnostic.ts';
 import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 import { addError, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
@@ -115,20 +114,6 @@ function assertAlertRunsWithinLimits({ runs, groups }: AlertJob, isDeployment: b
   throwIfErrors(problems);
 }
 
-function writeMetrics(
-  path: string,
-  { runs, installation, seed }: AlertJob,
-  faults: readonly AlertFault[],
-): void {
-  const file = openFileWriter(path, '--metrics');
-  try {
-    for (const piece of metricsText(runs, faults, installation, seed)) file.write(piece);
-    file.commit();
-  } finally {
-    file.close();
-  }
-}
-
 /** Keeps the found, expected and try rows, which locate the problem within a PromQL expression. */
 function briefWarningLines(warnings: Problems): string[] {
   const blocks = warnings.map((warning) =>
@@ -176,13 +161,13 @@ export async function runAlerts(
     ...{ installation, groups: ruleSet.groups, seed, phaseCount: isDeployment ? 1 : EVALUATIONS_PER_RUN },
   };
   assertAlertRunsWithinLimits(job, isDeployment);
-  assertWritableFile(metrics, '--metrics');
   const scenarios = job.runs.map((run) => run.prepared.scenario);
   const maxRuns = runs * job.runs.length;
   const isAdaptive = isDeployment && request.hasDefaultRuns === true;
   const bound = isAdaptive ? 'up to ' : '';
   announceLongWork(output, scenarios, maxRuns, null, bound);
-  if (metrics !== undefined) writeMetrics(metrics, job, faults);
+  if (metrics !== undefined)
+    for (const piece of metricsText(job.runs, faults, installation, seed)) writeOutput('--metrics', piece);
   const inProcessMs = inProcessMsFor(totalCpuMsOf(scenarios, maxRuns) * (isAdaptive ? ADAPTIVE_SHARE : 1));
   const workers = new Workers(
     createAlertWorker(job),

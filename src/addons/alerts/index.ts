@@ -7,6 +7,7 @@ export const ALERTS: Command<AlertsRequest> = {
   register: registerAlerts,
   run: async (request, host) => (await import('./command.ts')).alertsCommand(request, host),
   stopsGracefully: () => true,
+  outputFiles: ({ metrics }) => ({ '--metrics': metrics }),
   deploymentPaths: ({ files, file = [] }) => [...files, ...file],
   workerTask: async () => (await import('./alertWorker.ts')).createAlertWorker,
   flagOverrides: [JSON_HAS_ALL],

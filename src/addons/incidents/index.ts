@@ -22,4 +22,5 @@ export const IMPORT: Command<ImportRequest> = {
   run: async (request, host) => (await import('./import/command.ts')).importCommand(request, host),
   // A pipe holds logs, which the command reads itself.
   deploymentPaths: () => [],
+  outputFiles: ({ out }) => ({ '--out': out }),
 };

@@ -1,12 +1,11 @@
 /** `sentinelsim rehearse`: runs a runbook or script against a simulated cluster and prints the result. */
 
 import type { CommandHost } from '../../cli/command.ts';
-import { exitStatusOf } from '../../cli/exitStatus.ts';
+import { EXIT_BAD_INPUT, exitStatusOf } from '../../cli/exitStatus.ts';
 import { printText } from '../../cli/printing.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
 import { writeReportPage } from '../../cli/writeReportPage.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import type { RehearseRequest } from './arguments.ts';
@@ -43,7 +42,6 @@ function loadOptionsOf({
 
 export function runRehearsal(request: RehearseRequest): Promise<RehearsalReport> {
   const { target: file, given, deployment = request.file?.[0] ?? null, seed } = request;
-  assertWritableFile(request.html, '--html');
   return rehearseInThread({ file, deployment, loadOptions: loadOptionsOf(request), seed, scriptArgs: given });
 }
 
@@ -56,7 +54,7 @@ export function reportRehearsal(
   const { json, md, quiet, verbose } = request;
   if (request.withSecrets && !md && request.html === undefined)
     reportIgnoredFlags(['--with-secrets'], 'without --md or --html');
-  if (request.html !== undefined) writeReportPage(request.html, rehearsalHtml(rehearsal, request), request);
+  if (request.html !== undefined) writeReportPage(rehearsalHtml(rehearsal, request), request);
   if (json) printText(output, rehearsalJson(rehearsal));
   else if (md) printText(output, rehearsalMarkdown(rehearsal, request));
   else {
@@ -71,5 +69,5 @@ export function reportRehearsal(
     printText(output, rehearsalText(rehearsal, { detail, nextCommand, paint: createPaint(output.colour) }));
   }
   const verdict = rehearsalVerdictOf(rehearsal);
-  return verdict !== 'FAIL' && isUnjudged(rehearsal) ? 2 : exitStatusOf(verdict, request);
+  return verdict !== 'FAIL' && isUnjudged(rehearsal) ? EXIT_BAD_INPUT : exitStatusOf(verdict, request);
 }

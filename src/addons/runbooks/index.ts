@@ -8,6 +8,7 @@ export const REHEARSE: Command<RehearseRequest> = {
   register: registerRehearse,
   run: async (request, host) => (await import('./command.ts')).rehearseCommand(request, host),
   takesScriptArguments: true,
+  outputFiles: ({ html }) => ({ '--html': html }),
   deploymentPaths: ({ deployment = '', file = [] }) => [deployment, ...file],
   flagOverrides: [
     { flag: '--json', ignores: ['--md', '--verbose', '--quiet'] },

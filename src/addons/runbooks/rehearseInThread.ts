@@ -5,6 +5,7 @@ import { Worker } from 'node:worker_threads';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { receivedError, type SentError } from '../../experiment/pool/sentError.ts';
 import { distFile } from '../../util/distFile.ts';
+import { rememberInput } from '../../util/firstReads.ts';
 import { LIMITS } from '../../util/limits.ts';
 import type { InputError } from '../../util/parsing/diagnostic.ts';
 import { passOnIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
@@ -25,6 +26,7 @@ export interface RehearsalRequest {
 export type RehearsalMessage = {
   /** About the flags that have no effect. */
   readonly warnings: readonly string[];
+  readonly readPaths: readonly string[];
 } & ({ readonly rehearsed: RehearsalReport } | SentError);
 
 /** Limit on CPU time. Wall-clock time can be longer on a busy machine. */
@@ -55,7 +57,15 @@ function limitExceededError({ file }: RehearsalRequest, reason: string): InputEr
  * Rehearses a runbook in a new worker thread.
  * @throws InputError if the input cannot be read, or if the runbook exceeds the CPU time or memory limit.
  */
-export function rehearseInThread(request: RehearsalRequest): Promise<RehearsalReport> {
+export async function rehearseInThread(request: RehearsalRequest): Promise<RehearsalReport> {
+  const message = await messageOfThread(request);
+  passOnIgnoredFlags(message.warnings);
+  for (const path of message.readPaths) rememberInput(path);
+  if ('rehearsed' in message) return message.rehearsed;
+  throw receivedError(message);
+}
+
+function messageOfThread(request: RehearsalRequest): Promise<RehearsalMessage> {
   const thread = new Worker(threadFile(), {
     workerData: { ...request, texts: currentFileOverrides() },
     resourceLimits: { maxOldGenerationSizeMb: MAX_MEMORY_MB },
@@ -74,9 +84,7 @@ export function rehearseInThread(request: RehearsalRequest): Promise<RehearsalRe
     };
     thread.once('message', (message: RehearsalMessage) => {
       finish();
-      passOnIgnoredFlags(message.warnings);
-      if ('rehearsed' in message) resolve(message.rehearsed);
-      else reject(receivedError(message));
+      resolve(message);
     });
     thread.once('error', (error: Error & { code?: string }) => {
       finish();

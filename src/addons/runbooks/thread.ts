@@ -2,6 +2,7 @@
 
 import { parentPort, workerData } from 'node:worker_threads';
 import { sentError } from '../../experiment/pool/sentError.ts';
+import { takeReadPaths } from '../../util/firstReads.ts';
 import { onIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 import { setFileOverrides } from '../../util/parsing/readFiles.ts';
 import { rehearse } from './rehearse.ts';
@@ -18,5 +19,5 @@ const outcome = await rehearse(file, deployment, loadOptions, seed, scriptArgs).
   (rehearsed) => ({ rehearsed }),
   sentError,
 );
-const message: RehearsalMessage = { ...outcome, warnings };
+const message: RehearsalMessage = { ...outcome, warnings, readPaths: takeReadPaths() };
 parentPort!.postMessage(message);

@@ -25,7 +25,6 @@ import { SECRETS_NOTICE } from '../../domain/secrets/secretsNotice.ts';
 import { scenarioNotesOf } from '../../domain/verdict/notChecked.ts';
 import { PRESETS } from '../../experiment/faults/yearlyRates.ts';
 import { assertWritableFolder } from '../../util/files/folders.ts';
-import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { pluralize } from '../../util/text/format.ts';
@@ -246,7 +245,6 @@ export async function runExplore(request: ExploreRequest, host: CommandHost): Pr
   };
   const question = questionOf(request);
   if (!request.quiet) printWarnings(output, unitWarningsOf(question.dimensions));
-  if (request.shard === undefined || request.shard.of === 1) assertWritableFile(request.html, '--html');
   const goalTarget = await interruptibly(() => goalTargetOf(question, request));
   const goalSearch = goalTarget && (await findGoalSettings(goalTarget, question, request, host));
   if (goalSearch && (interrupted.aborted || !(request.html || needsYear({ ...request, out: DEFAULT_OUT })))) {

@@ -8,6 +8,7 @@ export const EXPLORE: Command<ExploreRequest> = {
   run: async (request, host) => (await import('./command.ts')).exploreCommand(request, host),
   isPrimary: true,
   takesUrl: true,
+  outputFiles: ({ html, shard }) => (shard !== undefined && shard.of > 1 ? {} : { '--html': html }),
   stopsGracefully: () => true,
   scenarioFolder: ({ out }) => ({ path: out, option: '--out' }),
   workerTask: async () => (await import('./jobs/localExecutor.ts')).createStudyTaskHandler,

@@ -17,7 +17,7 @@ import { lessonFilesIn, loadCourse } from '../../lab/course.ts';
 import { createLabInput } from '../../lab/createLabInput.ts';
 import type { PageInput } from '../../lab/labInput.ts';
 import { loadLesson } from '../../lab/lesson.ts';
-import { exportLab } from '../../lab/report/exportLab.ts';
+import { selfContainedPage } from '../../lab/report/exportLab.ts';
 import { ensureLabIsBuilt } from '../../lab/report/labFiles.ts';
 import { serveLab } from '../../lab/report/serveLab.ts';
 import { type ExplainLogs, isRunDocument, loadDocumentInput } from '../../lab/runResultInput.ts';
@@ -26,6 +26,7 @@ import { hasDeploymentFiles } from '../../load/folderFormat.ts';
 import { reportIgnoredOptions } from '../../load/ignoredOptions.ts';
 import { prepare } from '../../load/prepare.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
+import { writeOutput } from '../../util/files/outputFiles.ts';
 import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { pluralize } from '../../util/text/format.ts';
@@ -94,7 +95,7 @@ export async function labCommand(
   }
   await ensureLabIsBuilt(labFolder, output, interrupted);
   const shared = inputs.map((input) => (request.withSecrets ? inputWithSecrets(input) : sharedInput(input)));
-  exportLab(file, shared, labFolder, request.target === undefined);
+  writeOutput('--export', selfContainedPage(shared, labFolder, request.target === undefined));
   const content =
     request.target === '-'
       ? 'the piped manifests'

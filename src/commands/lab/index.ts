@@ -9,4 +9,5 @@ export const labWith = (loadExplainLogs: () => Promise<ExplainLogs>): Command<La
     (await import('./command.ts')).labCommand(request, host, await loadExplainLogs()),
   isPrimary: true,
   stopsGracefully: () => true,
+  outputFiles: (request) => ({ '--export': request.export }),
 });

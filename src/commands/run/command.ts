@@ -63,8 +63,7 @@ import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { withEventTimes } from '../../simulation/run/simulation.ts';
 import { unfinishedPartOf } from '../../simulation/run/unfinishedTimeline.ts';
-import { type FileWriter, openFileWriter } from '../../util/files/fileWriter.ts';
-import { assertWritableFile } from '../../util/files/writeFiles.ts';
+import { writeOutput } from '../../util/files/outputFiles.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { escapeLine } from '../../util/text/escapes.ts';
 import { EVIDENCE, gatherEvidence } from '../../verdict/evidence.ts';
@@ -101,20 +100,17 @@ export async function runCommand(
     }
     return EXIT_OK;
   }
-  assertWritableFile(request.out, '--out');
-  const file = request.out === undefined ? null : openFileWriter(request.out, '--out');
   announceLongWork(output, [prepared.scenario], request.runs);
   let outcome: RunCommandOutcome;
   try {
     outcome =
       request.runs === 1
         ? {
-            status: await runOnce(request, plan, output, file),
+            status: await runOnce(request, plan, output),
             notableSeeds: new Map([[request.seed, '']]),
           }
-        : await runMany(request, plan, worker, output, file, interrupted);
+        : await runMany(request, plan, worker, output, interrupted);
   } finally {
-    file?.close();
     if (!request.quiet) printLoadNotes(request, notesOf(request, prepared), output);
   }
   if (request.lab) {
@@ -156,7 +152,6 @@ async function runOnce(
   request: RunRequest,
   { prepared, namedRuns }: RunWithThresholds,
   output: Output,
-  file: FileWriter | null,
 ): Promise<number> {
   const requested = request.fault === undefined ? requestedApplications(request, prepared) : [];
   const startedAt = performance.now();
@@ -166,7 +161,7 @@ async function runOnce(
   if (!request.quiet) printOmissions(prepared, result, output);
   const { document, tests } = result;
   const evidence = furtherEvidenceOf({ prepared, namedRuns }, result, requested, request);
-  const isStored = request.json || file !== null;
+  const isStored = request.json || request.out !== undefined;
   const hasReader = prepared.scenario.clients.some(({ readsUs }) => readsUs !== null);
   const needsStaleReads = isStored || (!request.quiet && (request.verbose || hasReader));
   const staleReads = needsStaleReads && hasTimeline(prepared) ? staleReadsOf(prepared, document) : null;
@@ -180,8 +175,7 @@ async function runOnce(
   const text = isStored
     ? judgedRunJson(result, evidence, embedScenario(prepared, request.withSecrets), fields)
     : '';
-  file?.write(`${text}\n`);
-  file?.commit();
+  if (request.out !== undefined) writeOutput('--out', `${text}\n`);
   const checks = runChecksOf(document, tests);
   const verdict = overallVerdictOf(checks, evidence);
   const failures = [
@@ -324,7 +318,6 @@ async function runMany(
   { prepared, namedRuns }: RunWithThresholds,
   worker: URL,
   output: Output,
-  file: FileWriter | null,
   interrupted: AbortSignal,
 ): Promise<RunCommandOutcome> {
   const first = withNamedRuns(simulate(prepared, request.seed), namedRuns);
@@ -334,7 +327,7 @@ async function runMany(
     prepared,
     namedRuns,
     hasThresholds: request.require !== undefined,
-    wantsJson: request.json || file !== null,
+    wantsJson: request.json || request.out !== undefined,
     withSecrets: request.withSecrets,
     context,
   };
@@ -345,16 +338,14 @@ async function runMany(
   const head = { notice: request.withSecrets && SECRETS_NOTICE, schema: 'sentinelsim/runs/1' };
   if (request.json) await printChunk(output, `${JSON.stringify(head).slice(0, -1)},"runs":[`);
   for await (const run of runSeeds(work, request, worker, output, interrupted)) {
-    file?.write(`${run.text}\n`);
+    if (request.out !== undefined) writeOutput('--out', `${run.text}\n`);
     if (request.json && runs.length > 0) await printChunk(output, ',');
     if (request.json) await printRunResult(output, run.text!);
     runs.push(run.summary);
     context = withFailures(context, run.failures);
     simulatedMs += run.simulatedMs;
-    if (file === null && isStdoutClosed()) break;
+    if (request.out === undefined && isStdoutClosed()) break;
   }
-  // After an interruption the file has the runs that finished, each on a complete line.
-  if (runs.length > 0) file?.commit();
   const speed = speedText(simulatedMs, performance.now() - startedAt);
   for (const { seed, unmet } of uniqBy(runs, (run) => run.unmet.map(({ text }) => text).join())) {
     const independent = independentFailuresOfRun({ prepared, namedRuns }, seed, unmet);

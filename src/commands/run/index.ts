@@ -8,6 +8,7 @@ export const RUN: Command<RunRequest> = {
   run: async (request, host) => (await import('./command.ts')).runCommand(request, host),
   isPrimary: true,
   takesUrl: true,
+  outputFiles: ({ out }) => ({ '--out': out }),
   stopsGracefully: ({ runs, trace }) => runs > 1 && trace === undefined,
   runCount: ({ runs }) => (runs === 1 ? 'few' : 'thousands'),
   workerTask: async () => (await import('./runTask.ts')).createRunTask,

@@ -21,7 +21,6 @@ import type { ApplicationUnderTest } from '../../experiment/runner/applications.
 import type { OperationResults } from '../../experiment/runner/operationRuns.ts';
 import { reportUnwritable } from '../../experiment/runner/reportUnwritable.ts';
 import { prepare } from '../../load/prepare.ts';
-import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
@@ -68,7 +67,6 @@ export async function runSurvive(
   const isAdaptive = request.hasDefaultRuns === true;
   const runs = isAdaptive && scenario.deployment.kubernetes !== undefined ? DEFAULT_POD_RUNS : request.runs;
   const requested = requestedApplications(request, prepared);
-  assertWritableFile(request.html, '--html');
   const runsPerFailure = Math.max(1, requested.length) * runs;
   const failureCounts = await interruptibly(() =>
     topologies.map((topology) => enumerateFailures(topology).length),
@@ -136,7 +134,7 @@ export function reportSurvive(
   const paint = createPaint(output.colour);
   const operationRows = operationRowsOf(operations, scenario.deployment);
   if (request.html !== undefined)
-    writeReportPage(request.html, survivePage(survivals, knownFailures, operationRows), request);
+    writeReportPage(survivePage(survivals, knownFailures, operationRows), request);
   if (request.json) printText(output, surviveJson(survivals, knownFailures, operationsJson(operations)));
   else {
     const { target, verbose } = request;

@@ -6,5 +6,6 @@ export const SURVIVE: Command<SurviveRequest> = {
   register: registerSurvive,
   run: async (request, host) => (await import('./command.ts')).surviveCommand(request, host),
   stopsGracefully: () => true,
+  outputFiles: ({ html }) => ({ '--html': html }),
   workerTask: async () => (await import('./failureTask.ts')).createSurviveTaskHandler,
 };

@@ -26,7 +26,7 @@ import { hasUnknownRoles, scenarioNotesOf } from '../../domain/verdict/notChecke
 import { isStartFailure } from '../../domain/verdict/verdict.ts';
 import { writableRunFolder } from '../../input/scenarioWriter/runFolder.ts';
 import { InterruptedError } from '../../util/environmentError.ts';
-import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
+import { writeOutput } from '../../util/files/outputFiles.ts';
 import { interruptibly } from '../../util/interruptibly.ts';
 import { clausesText } from '../../util/text/clauses.ts';
 import { pluralize } from '../../util/text/format.ts';
@@ -140,7 +140,6 @@ export async function runTest(
   const { worker, output } = host;
   const base = await interruptibly(() => prepareDespiteFailedStarts(request.target, request));
   const out = writableRunFolder(request.out);
-  assertWritableFile(request.junit, '--junit');
   const plan = await planWithProgress(request, base, output);
   const notes = request.quiet ? [] : scenarioNotesOf(base.scenario, requestedApplications(request, base));
   const warnings = [...printConfigWarnings(output, notes, request.target, request.verbose, request)];
@@ -192,7 +191,7 @@ export async function reportTest(
   options: TestReportOptions = {},
 ): Promise<number> {
   const { plan, summary, verdict, isAdviceInterrupted } = test;
-  if (request.junit !== undefined) writeFile(request.junit, testJunit(test, request), '--junit');
+  if (request.junit !== undefined) writeOutput('--junit', testJunit(test, request));
   if (summary.interrupted) printToStderr(output, `Interrupted after ${pluralize(summary.runs, 'run')}`);
   printTest(test, request, output, options);
   if (isAdviceInterrupted) printToStderr(output, 'Interrupted before the search for a fix had ended');

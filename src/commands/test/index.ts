@@ -8,6 +8,7 @@ export const TEST: Command<TestRequest> = {
   run: async (request, host) => (await import('./command.ts')).testCommand(request, host),
   isPrimary: true,
   takesUrl: true,
+  outputFiles: ({ junit }) => ({ '--junit': junit }),
   stopsGracefully: () => true,
   flagsNeedingFiles: ({ watch }) => (watch ? 'tests with --watch' : null),
   scenarioFolder: ({ out }) => ({ path: out, option: '--out' }),

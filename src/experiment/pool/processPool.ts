@@ -6,6 +6,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { EnvironmentError } from '../../util/environmentError.ts';
+import { rememberInput } from '../../util/firstReads.ts';
 import { receivedError, type SentError } from './sentError.ts';
 
 /** Selects and configures the task handler of a worker process. */
@@ -20,8 +21,8 @@ export interface TaskRequest {
   readonly task: unknown;
 }
 
-/** A worker's reply to one task. */
-export type WorkerReply = { readonly result: unknown } | SentError;
+/** A worker's reply to one task. A script may read the user's files during a run. */
+export type WorkerReply = { readonly result: unknown; readonly readPaths: readonly string[] } | SentError;
 
 interface PendingTask {
   readonly setup: WorkerSetup;
@@ -48,6 +49,12 @@ function exitError(code: number | null, signal: string | null): Error {
   return new EnvironmentError(
     `error: a worker process was ended by ${signal}\nFix: If memory ran out, simulate less in each run, or use fewer workers. Otherwise run the command again.`,
   );
+}
+
+function resultOf(reply: WorkerReply): unknown {
+  if ('error' in reply) throw receivedError(reply);
+  for (const path of reply.readPaths) rememberInput(path);
+  return reply.result;
 }
 
 export class ProcessPool {
@@ -130,8 +137,11 @@ export class ProcessPool {
       if (pending === null || !this.#workers.has(worker)) return;
       worker.pending = null;
       this.#dispatch();
-      if ('error' in reply) pending.reject(receivedError(reply));
-      else pending.resolve(reply.result as never);
+      try {
+        pending.resolve(resultOf(reply) as never);
+      } catch (error) {
+        pending.reject(error);
+      }
     });
     child.on('error', ({ message }) => {
       // For a process that has started, the error is a failed send, and its exit tells the cause.

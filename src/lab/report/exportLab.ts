@@ -1,12 +1,16 @@
 /** Implements `lab --export`: writes the lab as one HTML file that needs no server and no other file. */
 
 import { readdirSync } from 'node:fs';
-import { writeFile } from '../../util/files/writeFiles.ts';
 import { CONTAINER_SCRIPTS, EDITOR_SCRIPTS, inputScriptsOf, scriptsNeededBy } from '../inputScripts.ts';
 import type { PageInput } from '../labInput.ts';
 import { readLabFile, readStandalonePage } from './labFiles.ts';
 
-function selfContainedPage(inputs: readonly PageInput[], labFolder: URL, withLessons: boolean): string {
+/** `labFolder` holds the built lab. `withLessons` adds the lessons and the example. */
+export function selfContainedPage(
+  inputs: readonly PageInput[],
+  labFolder: URL,
+  withLessons: boolean,
+): string {
   const read = (name: string) => readLabFile(labFolder, name);
   const lessons = () => readdirSync(new URL('lessons', labFolder)).map((name) => `lessons/${name}`);
   const builtIn = withLessons
@@ -23,17 +27,4 @@ function selfContainedPage(inputs: readonly PageInput[], labFolder: URL, withLes
     '</head>',
     () => `<script>globalThis.sentinelsimScripts = ${json};</script>\n</head>`,
   );
-}
-
-/**
- * `labFolder` holds the built lab. `withLessons` adds the lessons and the example.
- * @throws EnvironmentError if the file cannot be written.
- */
-export function exportLab(
-  file: string,
-  inputs: readonly PageInput[],
-  labFolder: URL,
-  withLessons: boolean,
-): void {
-  writeFile(file, selfContainedPage(inputs, labFolder, withLessons), '--export');
 }

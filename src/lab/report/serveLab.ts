@@ -2,6 +2,7 @@
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { type Output, printText } from '../../cli/printing.ts';
+import { commitOutputs } from '../../util/files/outputFiles.ts';
 import { hasLocalHostHeader, listenOnLoopback } from '../../util/loopback.ts';
 import { inputScriptsOf, type ScriptOverrides } from '../inputScripts.ts';
 import type { PageInput } from '../labInput.ts';
@@ -47,6 +48,7 @@ export async function openInLab(
   output: Output,
   interrupted: AbortSignal,
 ): Promise<void> {
+  commitOutputs();
   if (inputs.length > 0) await serveLab(inputs, 0, labFolder, output, interrupted);
 }
 

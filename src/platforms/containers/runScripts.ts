@@ -105,18 +105,17 @@ export function runScripts(
   thread.postMessage(work, [port2]);
   const watchdog = new Watchdog();
   const all = [...starts];
+  const reads: RecordedRead[] = [];
   for (let messageCount = 0; ; ) {
     const received = receiveMessageOnPort(port1) as { readonly message: ScriptWorkerMessage } | undefined;
     if (received !== undefined) {
       messageCount++;
-      if ('reads' in received.message) {
-        adoptReads(received.message.reads);
-        break;
-      }
-      all[received.message.index] = received.message.start;
+      const { message } = received;
+      if (message === null) break;
+      if ('read' in message) reads.push(message.read);
+      else all[message.index] = message.start;
     } else if (Atomics.wait(counters, 0, messageCount, POLL_INTERVAL_MS) === 'timed-out') {
       if (watchdog.shouldGiveUp(Atomics.load(counters, 1))) {
-        // The worker has not reported its reads.
         markAsUnrepeatable();
         break;
       }
@@ -126,5 +125,6 @@ export function runScripts(
   port1.close();
   if (Atomics.wait(counters, 2, 0, FREE_WITHIN_MS) === 'timed-out') thread.terminate();
   else freeThread = thread;
+  adoptReads(reads);
   return all.map((start) => start ?? failedStart({ why: 'endless' }));
 }

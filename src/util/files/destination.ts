@@ -22,7 +22,7 @@ export type OutputDestination =
 
 const STANDARD_DESCRIPTORS: Readonly<Record<string, number>> = { '/dev/stdout': 1, '/dev/stderr': 2 };
 
-function descriptorOf(path: string): number | undefined {
+export function outputDescriptorOf(path: string): number | undefined {
   const number = /^\/(?:dev|proc\/self)\/fd\/(\d{1,9})$/.exec(path)?.[1];
   if (number !== undefined) return Number(number);
   return Object.hasOwn(STANDARD_DESCRIPTORS, path) ? STANDARD_DESCRIPTORS[path] : undefined;
@@ -46,7 +46,7 @@ export function writing<Result>(label: string, act: () => Result): Result {
 /** @throws EnvironmentError if the path is known to be unwritable. */
 export function destinationOf(path: string, label: string): OutputDestination {
   if (path === '' || path.includes('\0')) throw writeError(label, 'it is not a file name');
-  const descriptor = descriptorOf(path);
+  const descriptor = outputDescriptorOf(path);
   if (descriptor !== undefined) {
     writing(label, () => fstatSync(descriptor));
     return { kind: 'descriptor', descriptor };
@@ -59,7 +59,7 @@ export function destinationOf(path: string, label: string): OutputDestination {
     if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) {
       const target = readlinkSync(path);
       // The link of another process's descriptor has a target such as `pipe:[7]`, which is not a path.
-      if (existing === null || existing.isFile() || descriptorOf(target) !== undefined)
+      if (existing === null || existing.isFile() || outputDescriptorOf(target) !== undefined)
         return destinationOf(isAbsolute(target) ? target : `${folder}${sep}${target}`, label);
     }
     accessSync(existing === null ? folder : path, constants.W_OK);

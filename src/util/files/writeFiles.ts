@@ -5,7 +5,6 @@
 
 import {
   closeSync,
-  existsSync,
   fchmodSync,
   fchownSync,
   fstatSync,
@@ -13,11 +12,10 @@ import {
   renameSync,
   rmSync,
   type Stats,
-  statSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
 import { EnvironmentError, isSystemError } from '../environmentError.ts';
-import { firstReadOf, readPaths } from '../firstReads.ts';
+import { firstReadOf } from '../firstReads.ts';
 import { withExampleNames } from '../text/exampleNames.ts';
 import { type Content, createTemporaryFile, writeAll, writeToPath } from './descriptors.ts';
 import { destinationOf, labelOf, type OutputDestination, writing } from './destination.ts';
@@ -117,31 +115,8 @@ function stage(destination: OutputDestination, content: Content): StagedWrite {
   return { commit, discard };
 }
 
-/** The search for inputs also opens what the same option has written before, which it may replace. */
-const EARLIER_OUTPUTS: Readonly<Record<string, RegExp>> = {
-  '--out': /^\{"schema":"sentinelsim\/run\//,
-  '--junit': /^<\?xml[^>]*>\s*<testsuite/,
-  '--html': /^<!doctype html/i,
-  '--export': /^<!doctype html/i,
-};
-
-/** Links and other spellings of a path count too. */
-function assertNoInput(path: string, option: string | undefined): void {
-  const identityOf = (file: string): string | null => {
-    const stat = existsSync(file) ? statSync(file, { bigint: true }) : null;
-    return stat?.isFile() && stat.size > 0 ? `${stat.dev} ${stat.ino}` : null;
-  };
-  const identity = option === undefined ? null : identityOf(path);
-  if (identity === null || ![...readPaths].some((each) => identityOf(each) === identity)) return;
-  if (!EARLIER_OUTPUTS[option!]?.test(readFileSync(path, 'utf8')))
-    throw new EnvironmentError(
-      `${labelOf(path, option)} is an input of this command, so it is not overwritten\nFix: Name another file.`,
-    );
-}
-
-/** Writes one file. `option` is the command-line option that named it, for messages. */
+/** Writes one file whose name is ours; one that the user names goes through `outputFiles.ts`. `option` is for messages. */
 export function writeFile(path: string, content: Content, option?: string): void {
-  assertNoInput(path, option);
   const label = labelOf(path, option);
   const portable = typeof content === 'string' ? withExampleNames(content) : content;
   const staged = writing(label, () => stage(destinationOf(path, label), portable));
@@ -201,10 +176,8 @@ export function appendToFile(path: string, text: string): void {
   writing(path, () => writeToPath(path, 'a', text));
 }
 
-/** Throws now what writing the file would throw after a long run. Does nothing without a path. */
-export function assertWritableFile(path: string | undefined, option?: string): void {
-  if (path === undefined) return;
-  assertNoInput(path, option);
+/** Throws now what writing the file would throw after a long run. */
+export function assertWritableFile(path: string, option?: string): void {
   const label = labelOf(path, option);
   const destination = destinationOf(path, label);
   if (destination.kind === 'file') writing(label, () => stage(destination, '\n').discard());

@@ -1,11 +1,11 @@
 /**
  * The one reader of input files. `readText` is for files that sentinelsim interprets, and `readVerbatim` for
- * files that another program reads. Failures are returned as messages for the user and never thrown.
+ * files that another program reads. A failure to read is returned as a message for the user.
  */
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
-import { firstReadOf, rememberRead } from '../firstReads.ts';
+import { firstReadOf, rememberBytes, rememberInput } from '../firstReads.ts';
 import { LIMITS } from '../limits.ts';
 import { type RecordedRead, recorded, startRecording } from '../recordedReads.ts';
 import { decodeVerbatim, encodeVerbatim, RAW_BYTE } from '../text/rawBytes.ts';
@@ -272,6 +272,7 @@ const readContent = recorded(
   (file: string, maxBytes: number, isTracked: boolean): BytesReadResult => {
     const text = overrideOf(file);
     if (text !== undefined) return { bytes: encodeVerbatim(text) };
+    if (isTracked) rememberInput(file);
     const bytes = firstReadOf(file);
     if (bytes !== undefined && bytes.length <= maxBytes) return { bytes };
     try {
@@ -287,7 +288,8 @@ const readContent = recorded(
         return { error: `the file is too large: ${stat.size} bytes`, hint, isRefused: true };
       }
       const content = readFileSync(file);
-      return { bytes: isTracked ? rememberRead(file, content) : content };
+      if (isTracked) rememberBytes(file, content);
+      return { bytes: content };
     } catch (error) {
       return cannotRead(errnoMessage(error), similarFileHint(file));
     }

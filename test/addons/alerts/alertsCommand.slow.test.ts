@@ -8,6 +8,7 @@ import { prepare } from '../../../src/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { lazy } from '../../../src/util/memoize.ts';
+import { withOutputs } from '../../support/cli.ts';
 import { commandHost } from '../../support/commandHost.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { runInFormats } from '../../support/stages.ts';
@@ -35,7 +36,7 @@ async function alerts(args: readonly string[], files: Record<string, string> = {
   const host = commandHost();
   const resolvedArgs = args.map((arg) => (arg === 'rules.yml' || arg in files ? join(folder, arg) : arg));
   const request = parseArguments(['alerts', ...resolvedArgs]) as AlertsRequest;
-  return { status: await alertsCommand(request, host), ...host.printed };
+  return { status: await withOutputs(request, () => alertsCommand(request, host)), ...host.printed };
 }
 
 const onExample = lazy(() =>

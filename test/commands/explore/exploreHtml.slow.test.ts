@@ -11,6 +11,7 @@ import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
 import { embeddedLabLinks } from '../../../src/lab/report/labLinks.ts';
 import { sharedInput } from '../../../src/lab/sharedInput.ts';
 import { parseArguments } from '../../../src/main.ts';
+import { withOutputs } from '../../support/cli.ts';
 import { commandHost } from '../../support/commandHost.ts';
 import { onlyFaults } from '../../support/fewFaults.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
@@ -35,7 +36,7 @@ for (const name of [
 async function runExplore(args: readonly string[]): Promise<string> {
   const host = commandHost();
   const request = parseArguments(['explore', ...args]) as ExploreRequest;
-  await exploreCommand(request, { ...host, labFolder });
+  await withOutputs(request, () => exploreCommand(request, { ...host, labFolder }));
   return host.printed.out;
 }
 

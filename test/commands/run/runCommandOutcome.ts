@@ -3,12 +3,13 @@ import { expect } from 'vitest';
 import type { RunRequest } from '../../../src/commands/run/arguments.ts';
 import { runCommand } from '../../../src/commands/run/command.ts';
 import { parseArguments } from '../../../src/main.ts';
+import { withOutputs } from '../../support/cli.ts';
 import { commandHost } from '../../support/commandHost.ts';
 
 export async function outcomeOf(commandLine: string, signal?: AbortSignal, onOut?: () => void) {
   const host = commandHost({ signal, onOut });
   const request = parseArguments(['run', ...commandLine.split(' ')]) as RunRequest;
-  return { status: await runCommand(request, host), ...host.printed };
+  return { status: await withOutputs(request, () => runCommand(request, host)), ...host.printed };
 }
 
 /** Checks a default screen: its verdict agrees with the exit status, and it fits 30 lines of 100 columns. */

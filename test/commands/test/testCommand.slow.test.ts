@@ -8,7 +8,7 @@ import { testCommand } from '../../../src/commands/test/command.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { parseOutput, runCli } from '../../support/cli.ts';
+import { parseOutput, runCli, withOutputs } from '../../support/cli.ts';
 import { commandHost } from '../../support/commandHost.ts';
 import { soundProject } from '../../support/soundProject.ts';
 import { runWithoutFix } from '../../support/stages.ts';
@@ -34,7 +34,7 @@ async function outcomeOf(line: string | readonly string[], { environment = {}, .
   ].filter(([flag]) => !args.includes(flag));
   const request = parseArguments(['test', ...args, ...defaults.flat()]) as TestRequest;
   for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
-  const status = await testCommand(request, { ...host, worker }).finally(vi.unstubAllEnvs);
+  const status = await withOutputs(request, () => testCommand(request, { ...host, worker })).finally(vi.unstubAllEnvs);
   return { text: printed.out, err: printed.err, status };
 }
 

@@ -1,6 +1,6 @@
 import { linkSync, mkdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { openFileWriter } from '../../../src/util/files/fileWriter.ts';
+import { openPendingFile } from '../../../src/util/files/pendingFile.ts';
 import { assertWritableFolder, makeFolder } from '../../../src/util/files/folders.ts';
 import { assertWritableFile, replaceFiles, writeFile } from '../../../src/util/files/writeFiles.ts';
 import { folderWith } from './folderWith.ts';
@@ -40,7 +40,7 @@ test.each([
 
 test('a file that is written in pieces appears only on commit', () => {
   const { path, read, list } = folderWith('a');
-  const writer = openFileWriter(path('a'));
+  const writer = openPendingFile(path('a'));
   const pieces = ['é'.repeat(700_000), 'end'];
   for (const piece of pieces) writer.write(piece);
   expect([read('a'), list()]).toEqual(['old a', ['a']]);

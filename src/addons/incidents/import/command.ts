@@ -5,19 +5,18 @@
 import type { CommandHost } from '../../../cli/command.ts';
 import { printText, printToStderr, printWarnings } from '../../../cli/printing.ts';
 import { linesLeftAfter } from '../../../cli/reportLength.ts';
-import { assertWritableFile, writeFile } from '../../../util/files/writeFiles.ts';
+import { writeOutput } from '../../../util/files/outputFiles.ts';
 import { escapeLine } from '../../../util/text/escapes.ts';
 import { readLogFiles } from '../logs/readFiles.ts';
 import type { ImportRequest } from './arguments.ts';
 import { importWarningLines, importWithOptions } from './importWithOptions.ts';
 import { importSummaryText } from './report/importSummary.ts';
 
-/** Runs the command and returns the exit status. Nothing is written until all input has been read. */
+/** Runs the command and returns the exit status. */
 export function importCommand(request: ImportRequest, { output }: CommandHost): number {
-  assertWritableFile(request.out, '--out');
   const { imported, warnings } = importWithOptions(readLogFiles(request.logs), request);
   const text = JSON.stringify(imported.document);
-  if (request.out !== undefined) writeFile(request.out, `${text}\n`, '--out');
+  if (request.out !== undefined) writeOutput('--out', `${text}\n`);
   const warningLines = importWarningLines(warnings, request);
   const options = {
     out: request.out ?? null,

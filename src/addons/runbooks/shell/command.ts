@@ -17,7 +17,7 @@ import { counterexampleText } from '../../../input/scenarioWriter/counterexample
 import { originOfRun, savedRunCommand } from '../../../input/scenarioWriter/savedSource.ts';
 import { prepare } from '../../../load/prepare.ts';
 import { WriteError } from '../../../util/environmentError.ts';
-import { writeFile } from '../../../util/files/writeFiles.ts';
+import { writeOutputNow } from '../../../util/files/outputFiles.ts';
 import { StreamDecoder } from '../../../util/parsing/decodeText.ts';
 import { escapeLine } from '../../../util/text/escapes.ts';
 import { pluralize } from '../../../util/text/format.ts';
@@ -167,7 +167,7 @@ function saveSession({ runtime }: DockerHost, prepared: PreparedRun, file: strin
     head: [reproduceCommand],
   });
   try {
-    writeFile(file, text);
+    writeOutputNow({ option: 'save', path: file }, text);
   } catch (error) {
     if (!(error instanceof WriteError)) throw error;
     return `save: ${error.problem}\n`;

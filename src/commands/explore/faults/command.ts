@@ -82,7 +82,7 @@ export function reportFaultStudy(
   request: ExploreRequest,
   { output, interrupted }: CommandHost,
 ): number {
-  if (request.html !== undefined) writeReportPage(request.html, faultStudyPage(answer), request);
+  if (request.html !== undefined) writeReportPage(faultStudyPage(answer), request);
   if (request.csv)
     for (const text of remarkTexts(answer)) printToStderr(output, `warning: ${escapeLine(text)}`);
   if (request.json) printText(output, JSON.stringify(answer));

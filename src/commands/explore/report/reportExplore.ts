@@ -56,7 +56,6 @@ function formatAnswer(answer: Answer, request: ExploreRequest, output: Output, m
  * report.
  */
 async function writeHtmlReport(
-  file: string,
   answer: Answer,
   request: ExploreRequest,
   { labFolder, output }: Pick<CommandHost, 'labFolder' | 'output'>,
@@ -72,7 +71,7 @@ async function writeHtmlReport(
   if (labUrl === undefined && inputs.size > 0) await ensureLabIsBuilt(labFolder, output);
   const { links, lab } =
     labUrl === undefined ? embeddedLabLinks(inputs, labFolder) : await hostedLabLinks(inputs, labUrl);
-  writeReportPage(file, studyPage(answer, links, lab, request.withSecrets), request);
+  writeReportPage(studyPage(answer, links, lab, request.withSecrets), request);
 }
 
 /** Returns the exit status. */
@@ -98,7 +97,7 @@ async function reportAnswer(
   request: ExploreRequest,
   { labFolder, output, interrupted }: CommandHost,
 ): Promise<number> {
-  if (request.html !== undefined) await writeHtmlReport(request.html, answer, request, { labFolder, output });
+  if (request.html !== undefined) await writeHtmlReport(answer, request, { labFolder, output });
   if (request.csv)
     for (const text of remarkTexts(answer.timelines ?? answer))
       printToStderr(output, `warning: ${escapeLine(text)}`);

@@ -33,7 +33,7 @@ import {
 } from '../../../experiment/requirements/requirements.ts';
 import { writableRunFolder } from '../../../input/scenarioWriter/runFolder.ts';
 import { InterruptedError } from '../../../util/environmentError.ts';
-import { assertWritableFile, writeFile } from '../../../util/files/writeFiles.ts';
+import { writeOutput } from '../../../util/files/outputFiles.ts';
 import { interruptibly } from '../../../util/interruptibly.ts';
 import { unlessInputError } from '../../../util/parsing/diagnostic.ts';
 import { pluralize } from '../../../util/text/format.ts';
@@ -223,7 +223,6 @@ async function compare(
       'error: only one of the target and --baseline has a timeline\nFix: Compare two deployments, or two scenarios.',
     );
   const out = writableRunFolder(request.out);
-  assertWritableFile(request.junit, '--junit');
   const notes = request.quiet ? [] : scenarioNotesOf(base.scenario, requestedApplications(request, base));
   const warnings = printConfigWarnings(output, notes, target, request.verbose, request);
   const change = await interruptibly(() => changeOf(loaded, baseline));
@@ -266,7 +265,7 @@ async function compare(
     );
   const result = inRepository(resultOf(judged, change, request, note));
   if (request.junit !== undefined)
-    writeFile(request.junit, baselineJunit(result, target, failsBuild('WARN', request)), '--junit');
+    writeOutput('--junit', baselineJunit(result, target, failsBuild('WARN', request)));
   if (process.env.GITHUB_ACTIONS === 'true') printAnnotations(output.err, baselineAnnotations(result));
   if (request.json) printText(output, JSON.stringify(inRepository(jsonOf(judged, change, name, target))));
   else if (request.md) printText(output, baselineMarkdown(result));

@@ -26,12 +26,13 @@ export interface ScriptWorkerInput {
 }
 
 /**
- * A container's start result so far, by index; a later message may replace it. The last message has only the reads
- * of the scripts.
+ * A container's start result so far, by index; a later message may replace it. A read is sent at once, because the
+ * thread may be stopped. Null is the last message.
  */
 export type ScriptWorkerMessage =
   | { readonly index: number; readonly start: StartResult }
-  | { readonly reads: readonly RecordedRead[] };
+  | { readonly read: RecordedRead }
+  | null;
 
 // Keep runs deterministic: they must depend only on the files.
 Math.random = () => 0.5;
@@ -47,14 +48,18 @@ parentPort!.on(
       Atomics.add(counters, 0, 1);
       Atomics.notify(counters, 0);
     };
-    const endRecording = startRecording();
+    const endRecording = startRecording((read) => {
+      post({ read });
+      return true;
+    });
     await startScripts(
       containers,
       starts,
       (index, start) => post({ index, start }),
       (network) => new StartupWorld(network),
     );
-    post({ reads: endRecording() });
+    endRecording();
+    post(null);
     // Only reached if no background job keeps the thread busy.
     await setImmediate();
     Atomics.store(counters, 2, 1);

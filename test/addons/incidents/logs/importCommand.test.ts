@@ -6,6 +6,7 @@ import { importCommand } from '../../../../src/addons/incidents/import/command.t
 import { UsageError } from '../../../../src/cli/usageError.ts';
 import type { RunDocument } from '../../../../src/domain/runResult/runDocument.ts';
 import { parseArguments } from '../../../../src/main.ts';
+import { runCli } from '../../../support/cli.ts';
 import { commandHost } from '../../../support/commandHost.ts';
 import { diagnosticsOf, writeFiles } from '../../../support/inputFiles.ts';
 
@@ -33,12 +34,12 @@ describe('sentinelsim import', () => {
     expect(err).toBe('');
   });
 
-  it('--json prints only the run result, and --out writes the same single line', () => {
+  it('--json prints only the run result, and --out writes the same single line', async () => {
     const file = join(writeFiles({}), 'run.json');
-    const { out } = runImport(...LOGS, '--json', '--out', file);
+    const { out } = await runCli(['import', ...LOGS, '--json', '--out', file]);
     expect(JSON.parse(out)).toMatchObject({ schema: 'sentinelsim/run/1', failovers: [{ leader: 's17013' }] });
     expect(readFileSync(file, 'utf8')).toBe(out);
-    expect(runImport(...LOGS, '--out', file).out).toContain(`Saved    ${file}`);
+    expect((await runCli(['import', ...LOGS, '--out', file])).out).toContain(`Saved    ${file}`);
   });
 
   it('takes names from --name and --names, and warns about one that matches nothing', () => {

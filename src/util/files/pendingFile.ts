@@ -1,4 +1,4 @@
-/** Writes a file whose content is produced over a long time. */
+/** Collects the content of a file, to put it in place later. */
 import { closeSync, openSync, readSync, unlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
@@ -7,7 +7,7 @@ import { createTemporaryFile, type TemporaryFile, writeAll } from './descriptors
 import { destinationOf, labelOf, writing } from './destination.ts';
 import { writeFile, writeToDescriptor } from './writeFiles.ts';
 
-export interface FileWriter {
+export interface PendingFile {
   write(text: string): void;
   /** Puts the content in place. Until then a regular file is unchanged. */
   commit(): void;
@@ -40,7 +40,7 @@ function openUnnamedFile(preferredFolder: string): number {
 }
 
 /** A device or pipe gets each piece at once. `option` is the command-line option that named the file. */
-export function openFileWriter(path: string, option?: string): FileWriter {
+export function openPendingFile(path: string, option?: string): PendingFile {
   const label = labelOf(path, option);
   const destination = destinationOf(path, label);
   if (destination.kind === 'descriptor') {
