@@ -207,6 +207,12 @@ test('only cli, a command.ts and a report/ print, or lay text out for a terminal
   expect(sources.filter((file) => !mayPrint.test(file) && prints.test(textOf(file)))).toEqual([]);
 });
 
+test('a report hides nothing itself, so that its formats cannot differ in that', () => {
+  const hides =
+    /from '[^']*\/(?:domain\/shown\/\w+|shown(?!Verdict)[A-Z]\w*|withoutSecrets|secretFields)\.ts'/;
+  expect(sources.filter((file) => /\/report(?:\/|\.ts$)/.test(file) && hides.test(textOf(file)))).toEqual([]);
+});
+
 test('a reader records what it reads from outside, so that its result is not kept after a change', () => {
   const readsOutside =
     /\b(?:exists|l?stat|open|readFile|readdir|readlink|realpath)Sync\b|\bprocess\.env\b|\bDate\.now\(/;

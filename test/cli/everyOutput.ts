@@ -2,9 +2,9 @@
 import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { gunzipSync, inflateRawSync } from 'node:zlib';
 import { DEFAULT_PRESET, PRESETS } from '../../src/experiment/faults/yearlyRates.ts';
 import { runCli } from '../support/cli.ts';
+import { unpacked } from '../support/everyFormat.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 import { hasProgram } from '../support/programs.ts';
 import { startNode, stopAllNodes } from '../support/realNodes.ts';
@@ -164,13 +164,6 @@ async function startSentinel(password) {
     `requirepass ${password}\nsentinel monitor m 127.0.0.1 ${master.port} 1\nsentinel auth-pass m ${password}`,
   );
   return `127.0.0.1:${port}`;
-}
-
-/** The data that a page embeds in compressed form, or has in its links to the lab. */
-export function unpacked(page) {
-  const decode = (pattern, inflate) =>
-    [...page.matchAll(pattern)].map(([, data]) => inflate(Buffer.from(data, 'base64')).toString());
-  return [...decode(/id="lab">([^<]+)</g, gunzipSync), ...decode(/#run=([\w-]{40,})/g, inflateRawSync)];
 }
 
 /** These use signals, sockets or standard input. */

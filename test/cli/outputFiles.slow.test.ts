@@ -65,17 +65,38 @@ const DEPLOYMENT = Object.keys(PROJECT);
 const CALLS = {
   run: [['--out'], 'scenario.yaml', ['scenario.yaml', ...DEPLOYMENT]],
   check: [['--save'], 'shop', DEPLOYMENT],
-  test: [['--junit', '--out'], 'scenario.yaml --faults none --runs 1 --workers 1', ['scenario.yaml', ...DEPLOYMENT]],
-  explore: [['--html', '--out'], 'shop --faults faults.yaml --runs 1 --workers 1', ['faults.yaml', ...DEPLOYMENT]],
+  test: [
+    ['--junit', '--out'],
+    'scenario.yaml --faults none --runs 1 --workers 1',
+    ['scenario.yaml', ...DEPLOYMENT],
+  ],
+  explore: [
+    ['--html', '--out'],
+    'shop --faults faults.yaml --runs 1 --workers 1',
+    ['faults.yaml', ...DEPLOYMENT],
+  ],
   lab: [['--export'], 'scenario.yaml', ['scenario.yaml', ...DEPLOYMENT]],
   survive: [['--html'], 'shop --runs 1', DEPLOYMENT],
-  alerts: [['--metrics'], 'prometheus.yml scenario.yaml --runs 1', ['prometheus.yml', 'rules.yml', ...DEPLOYMENT]],
+  alerts: [
+    ['--metrics'],
+    'prometheus.yml scenario.yaml --runs 1',
+    ['prometheus.yml', 'rules.yml', ...DEPLOYMENT],
+  ],
   rehearse: [['--html'], 'shop/RUNBOOK.md', ['shop/RUNBOOK.md', 'shop/ping.sh', ...DEPLOYMENT]],
   import: [['--out'], 'sentinel.log --names names.yaml', ['sentinel.log', 'names.yaml']],
   snapshot: [['--out'], 'rediss://127.0.0.1:1 --cacert notes.md', ['notes.md']],
 };
 
-const INPUT_OPTIONS = ['--file', '--baseline', '--faults', '--from', '--names', '--cacert', '--cert', '--key'];
+const INPUT_OPTIONS = [
+  '--file',
+  '--baseline',
+  '--faults',
+  '--from',
+  '--names',
+  '--cacert',
+  '--cert',
+  '--key',
+];
 
 const OPTIONS = Object.entries(CALLS).flatMap(([command, [options, line, inputs]]) =>
   options.map((option) => ({ command, option, args: [command, ...line.split(' ')], inputs })),
@@ -96,7 +117,9 @@ async function expectRefusal(cwd, args, reason = /is an input of this command|it
 test('the table has each option that takes a path, unless it is an input', () => {
   const found = defineCommands(COMMANDS).program.commands.flatMap((command) =>
     command.options
-      .filter(({ flags, long }) => /<[^>]*(?:file|folder|path|dir)/.test(flags) && !INPUT_OPTIONS.includes(long))
+      .filter(
+        ({ flags, long }) => /<[^>]*(?:file|folder|path|dir)/.test(flags) && !INPUT_OPTIONS.includes(long),
+      )
       .map(({ long }) => `${command.name()} ${long}`),
   );
   expect(found.sort()).toEqual(OPTIONS.map(({ command, option }) => `${command} ${option}`).sort());
@@ -113,7 +136,8 @@ test.each(OPTIONS)('$command $option replaces no input', async ({ args, option, 
 
 test.each(OPTIONS)('$command writes no $option if it refuses its input', async ({ command, option }) => {
   const cwd = writeFiles({ ...FILES, 'shop/compose.yaml': 'services: [' });
-  const target = { check: 'missing', import: 'missing.log', rehearse: 'shop/RUNBOOK.md' }[command] ?? 'scenario.yaml';
+  const target =
+    { check: 'missing', import: 'missing.log', rehearse: 'shop/RUNBOOK.md' }[command] ?? 'scenario.yaml';
   await expectRefusal(cwd, [command, target, option, 'new.html'], /error/);
 });
 
@@ -181,7 +205,11 @@ test.each([
 test('output to standard output may go into the folder of the deployment', () => {
   const cwd = join(writeFiles(FILES), 'shop');
   const stdio = ['ignore', openSync(join(cwd, 'screen.txt'), 'w'), 'ignore'];
-  execFileSync(process.execPath, [CLI, 'rehearse', 'RUNBOOK.md', '--html', '/dev/stdout', '--fail-on', 'never'], { cwd, stdio });
+  execFileSync(
+    process.execPath,
+    [CLI, 'rehearse', 'RUNBOOK.md', '--html', '/dev/stdout', '--fail-on', 'never'],
+    { cwd, stdio },
+  );
   expect(readFileSync(join(cwd, 'screen.txt'), 'utf8')).toContain('</html>');
 });
 

@@ -8,9 +8,9 @@ import { scenarioText } from '../../src/lab/filesBundle.ts';
 import { parseScenario } from '../../src/load/loadScenario.ts';
 import { prepare } from '../../src/load/prepare.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
-import { unpacked } from '../cli/everyOutput.ts';
 import { composeProject } from '../platforms/runtime/clusters.ts';
 import { runCli } from '../support/cli.ts';
+import { unpacked } from '../support/everyFormat.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 import { shareOf } from '../support/share.ts';
 

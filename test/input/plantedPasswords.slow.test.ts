@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { unpacked } from '../cli/everyOutput.ts';
 import { runCli } from '../support/cli.ts';
+import { unpacked } from '../support/everyFormat.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 import { hasProgram } from '../support/programs.ts';
 import { CHART, PODS, SECRET } from './helm/chart.ts';

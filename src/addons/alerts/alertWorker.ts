@@ -70,11 +70,11 @@ function downtimeOf(
 function evaluateRun(
   groups: readonly RuleGroup[],
   { monitoring, run: { application, isHealthy }, seed, isFirst }: SimulatedAlertRun,
-  everyMs: number,
+  setup: PrometheusSetup,
   phaseCount: number,
 ): AlertRunResult {
   const evaluatePhase = (phase: number) =>
-    evaluateRules(monitoring, groups, everyMs, seed * phaseCount + phase);
+    evaluateRules(monitoring, groups, setup, seed * phaseCount + phase);
   const evaluation = evaluatePhase(0);
   const { endMs, zeroUnixMs, simulation } = monitoring;
   return {
@@ -120,5 +120,5 @@ function createRunSimulator(
 export function createAlertWorker(job: AlertJob): (task: number) => AlertRunResult {
   const { installation, groups, phaseCount } = job;
   const simulateTask = createRunSimulator(job, metricsUsedBy(groups));
-  return (task) => evaluateRun(groups, simulateTask(task), installation.evaluateEveryMs, phaseCount);
+  return (task) => evaluateRun(groups, simulateTask(task), installation, phaseCount);
 }

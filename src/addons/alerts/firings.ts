@@ -1,19 +1,22 @@
 /** Evaluates rules on the scrapes of one run and records which alerts fire, when, and for which node. */
+import { memoize } from 'es-toolkit';
 import { metricsNamedBy } from './exporter/unmodelledMetrics.ts';
 import { extrapolateBackward } from './extrapolation.ts';
 import { lowDiscrepancy, type MonitoredRun } from './monitoredRun.ts';
+import type { PrometheusSetup } from './prometheusSetup.ts';
 import { selectorsOf } from './promql/expression.ts';
 import { SeriesStore } from './promql/seriesStore.ts';
 import { type Firing, GroupEvaluator } from './rules/groupEvaluator.ts';
 import type { PrometheusRule, RuleGroup } from './rules/rule.ts';
 import { Scraper } from './scraper.ts';
+import { shownInstance } from './shownLabels.ts';
 
 const GROUP_PHASE_STEP = 0.618;
 
 /** An alert that fired in a run at or after time zero. Times are milliseconds after time zero. */
 export interface FiredAlert {
   readonly alert: string;
-  /** The alert's `instance` label. Null if it has none. */
+  /** The alert's `instance` label, as it may be shown. Null if it has none. */
   readonly node: string | null;
   readonly firstMs: number;
   readonly lastMs: number;
@@ -57,13 +60,11 @@ function scheduleGroups(
   });
 }
 
-/**
- * Evaluates all groups to the end of the run. `everyMs` is the evaluation interval of groups that set none.
- */
+/** Evaluates all groups to the end of the run. */
 export function evaluateRules(
   monitoring: MonitoredRun,
   groups: readonly RuleGroup[],
-  everyMs: number,
+  setup: PrometheusSetup,
   seed: number,
 ): RuleEvaluation {
   const { zeroUs, sinceUs, zeroUnixMs, endMs } = monitoring;
@@ -74,11 +75,12 @@ export function evaluateRules(
     scraper.storeUntil(0);
     extrapolateBackward(store, rangeMs);
   }
-  const running = scheduleGroups(monitoring, groups, everyMs, seed);
+  const running = scheduleGroups(monitoring, groups, setup.evaluateEveryMs, seed);
   const fired = new Map<string, FiredAlert>();
+  const shownNode = memoize((instance: string): string => shownInstance(instance, setup));
   const onFiring = ({ alert, labels, atMs }: Firing) => {
     if (atMs < 0) return;
-    const node = labels.instance ?? null;
+    const node = labels.instance ? shownNode(labels.instance) : null;
     const key = `${alert}\n${node ?? ''}`;
     fired.set(key, { alert, node, firstMs: fired.get(key)?.firstMs ?? atMs, lastMs: atMs });
   };

@@ -20,6 +20,7 @@ import { isAllowed, notCheckedId } from '../../domain/deployment/allowedRules.ts
 import { hasChangedSettings } from '../../domain/deployment/changes/serverChange.ts';
 import { withChoice } from '../../domain/deployment/guesses.ts';
 import type { StatedChoice } from '../../domain/deployment/loadOptions.ts';
+import { shownChange } from '../../domain/scenario/shownOptions.ts';
 import { type Verdict, verdictOfFindings } from '../../domain/verdict/verdict.ts';
 import { confKindOf } from '../../input/conf/singleConfFile.ts';
 import { fixFlagFor } from '../../lint/edit/writeOperation.ts';
@@ -179,7 +180,7 @@ function print(project: LintedProject, typed: CheckRequest, output: Output): voi
       choices: isDefaultScreen(request) ? choicesOf(context) : [],
       assumptions: scope ? null : checkAssumptions(context, findings),
       dependence: timingDependenceOfFindings(context, findings),
-      changes: change,
+      changes: change.map(shownChange),
       targetArgs,
     };
     printText(output, checkText(report, createPaint(output.colour)));

@@ -7,6 +7,8 @@ import { diagnoseCause } from '../../diagnosis/cause.ts';
 import { causeText } from '../../diagnosis/causeText.ts';
 import { defectsFixText } from '../../diagnosis/defects/defect.ts';
 import { replay } from '../../diagnosis/replay.ts';
+import type { LibraryPlan } from '../../domain/clients/libraryPlan.ts';
+import { shownLibrary } from '../../domain/clients/shownClient.ts';
 import { describeTradeOff, type SettingMove } from '../../domain/deployment/changes/tradeOffs.ts';
 import { zonesOf } from '../../domain/deployment/placement.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -65,6 +67,8 @@ export interface Survival extends Scores {
   readonly topology: Topology;
   /** The cluster, client and data set on which the failures were simulated. */
   readonly scenario: Scenario;
+  /** The client's library, as it may be shown. Null for the generic client. */
+  readonly client: LibraryPlan | null;
   /** Those of the whole deployment, whose hosts may also run other masters. */
   readonly assumptions: Assumptions;
   /** Runs per single failure, with consecutive seeds starting at `seed`. */
@@ -253,9 +257,11 @@ async function survivalOf(
   const results = await runner.run(topology, enumerateFailures(topology), { runs });
   const scores = scoresOf(results, topology);
   const base = survivalScenarioOf(topology, scenario, options.library);
+  const { library } = base.clients[0]!;
   return {
     topology,
     scenario: base,
+    client: library === undefined ? null : shownLibrary(library),
     assumptions: assumptionsOf({ ...base, deployment: scenario.deployment }),
     runs,
     doubleRuns: sumBy(results, ({ failure, summary }) => (isSingle(failure) ? 0 : summary.runs)),

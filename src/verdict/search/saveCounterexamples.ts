@@ -2,9 +2,10 @@
 
 import { CHECK_NAMES } from '../../domain/scenario/checkNames.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { Scenario } from '../../domain/scenario/scenario.ts';
+import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { loadOptionsToArgs } from '../../domain/scenario/shownOptions.ts';
 import { hasDerivedDuration } from '../../domain/scenario/timeSpans.ts';
+import { shownEntries } from '../../domain/secrets/shownEntries.ts';
 import { counterexampleText, slug } from '../../input/scenarioWriter/counterexampleFile.ts';
 import { makeRunFolder } from '../../input/scenarioWriter/runFolder.ts';
 import { ownerComment, savedRunPath, writeSavedRun } from '../../input/scenarioWriter/savedRunFiles.ts';
@@ -25,6 +26,8 @@ import type { SplitVote } from './splitVote.ts';
 export interface SavedCounterexample {
   readonly finding: SearchFinding;
   readonly counterexample: Counterexample;
+  /** Its timeline, as it may be shown. */
+  readonly timeline: readonly TimelineEntry[];
   /** Null if no faults were added: the tested scenario is then the counterexample itself. */
   readonly file: string | null;
   /** The command line that reproduces the violation. */
@@ -129,6 +132,7 @@ export function saveCounterexamples(
   return failedFirst.flatMap((finding): SavedCounterexample[] => {
     const counterexample = finding.counterexample;
     if (counterexample === null) return [];
+    const timeline = shownEntries(counterexample.saved ?? counterexample.prepared.scenario);
     // A single fault that fails several checks is written once. A property has a replay command of its own.
     const sharing =
       space.kind === 'single' && finding.check.property === null
@@ -137,7 +141,7 @@ export function saveCounterexamples(
           )
         : [finding];
     const existing = savedFindings.get(sharing[0]!);
-    if (existing !== undefined) return [{ ...existing, finding, counterexample }];
+    if (existing !== undefined) return [{ ...existing, finding, counterexample, timeline }];
     const explainArgsOf = (file: string) => [
       'sentinelsim',
       'explain',
@@ -150,6 +154,7 @@ export function saveCounterexamples(
         {
           finding,
           counterexample,
+          timeline,
           file: null,
           replayArgs: targetReplayArgsOf(space.base, plan, finding, counterexample.seed),
           explainArgs: [
@@ -183,6 +188,7 @@ export function saveCounterexamples(
     makeRunFolder(folder);
     writeSavedRun(file, text);
     const saved: SavedCounterexample = {
+      timeline,
       finding,
       counterexample,
       file,

@@ -1,8 +1,6 @@
 /** With a marker at any position of a rule file or a prometheus.yml, nothing that `alerts` prints or writes has it. */
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runCli } from '../../support/cli.ts';
+import { inEveryFormat } from '../../support/everyFormat.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { shareOf } from '../../support/share.ts';
 import { MARKER, withMarkers } from './markers.ts';
@@ -51,6 +49,11 @@ scrape_configs:
     metric_relabel_configs:
       - { action: replace, regex: "four|", target_label: token, replacement: five }
 `,
+  'cluster/compose.yaml': `services:
+  redis-1: { image: "redis:7.0" }
+  s1: { image: "redis:7.0", command: redis-sentinel /data/sentinel.conf, volumes: [".:/data"] }
+`,
+  'cluster/sentinel.conf': 'sentinel resolve-hostnames yes\nsentinel monitor shop redis-1 6379 1\n',
   'crash.yaml': `topology:
   redis: { redis-1: [] }
   sentinels:
@@ -61,13 +64,12 @@ timeline:
 `,
 };
 
-async function outputsOf(files) {
-  const cwd = writeFiles(files);
-  const args = ['alerts', 'rules.yml', 'crash.yaml', '--runs', '1', '--verbose', '--metrics', 'out.txt'];
-  const { status, out, err } = await runCli(args, { cwd });
-  expect(status, err).toBeLessThan(3);
-  const path = join(cwd, 'out.txt');
-  return [out, err, existsSync(path) ? readFileSync(path, 'utf8') : ''].join('\n');
+/** A scenario and a deployment have different reports. */
+const TARGETS = ['crash.yaml', 'cluster'];
+
+async function outputsOf(files, target = 'crash.yaml') {
+  const args = ['alerts', 'prometheus.yml', 'rules.yml', target, '--runs', '1'];
+  return (await inEveryFormat(args, writeFiles(files))).text;
 }
 
 test('an instance keeps its address, and the value of another label gets a stand-in', async () => {
@@ -77,11 +79,20 @@ test('an instance keeps its address, and the value of another label gets a stand
   expect(outputs).not.toContain('secret');
 });
 
-test.for(['rules.yml', 'prometheus.yml'])('%s', async (name) => {
-  const leaks = [];
-  for (const { text, line } of shareOf(withMarkers(FILES[name], NAMES), 29)) {
-    const [leak] = (await outputsOf({ ...FILES, [name]: text })).match(MARKER) ?? [];
-    if (leak !== undefined) leaks.push(`${line} => ${leak}`);
-  }
-  expect(leaks).toEqual([]);
+test.for(TARGETS)('on %s, no format has the login of a target', async (target) => {
+  const outputs = await outputsOf(FILES, target);
+  expect(outputs).toContain('"node":"redis://redis-1:6379"');
+  expect(outputs).not.toContain('secret');
 });
+
+test.for(['rules.yml', 'prometheus.yml'].flatMap((name) => TARGETS.map((target) => [name, target])))(
+  '%s on %s',
+  async ([name, target]) => {
+    const leaks = [];
+    for (const { text, line } of shareOf(withMarkers(FILES[name], NAMES), 29)) {
+      const [leak] = (await outputsOf({ ...FILES, [name]: text }, target)).match(MARKER) ?? [];
+      if (leak !== undefined) leaks.push(`${line} => ${leak}`);
+    }
+    expect(leaks).toEqual([]);
+  },
+);

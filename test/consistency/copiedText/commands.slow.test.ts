@@ -1,10 +1,9 @@
 /** With a marker in each free text of an input that loads, nothing that a command prints or writes has one. */
-import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { mapKeys, mapValues } from 'es-toolkit';
 import { expect, test } from 'vitest';
-import { unpacked } from '../../cli/everyOutput.ts';
 import { runCli } from '../../support/cli.ts';
+import { inEveryFormat } from '../../support/everyFormat.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { hasProgram } from '../../support/programs.ts';
 import { shareOf } from '../../support/share.ts';
@@ -15,29 +14,20 @@ import { MARKER } from './markers.ts';
 const FREE_TEXT =
   /(?<!balance |-)\b(?:first|second|third|other|text|(?<!{ name: \w+, )value|option|cache|leaving|starting|wrong|missing|words|comment|Watches|Settings|Logins|Sets|Write)\b(?! tcp-check|:)/g;
 
+const RULES = resolve('examples/alerts/six-triggers.yml');
 const QUICK = '--runs 1 --workers 1';
 const CRASH = ['--fault', 'crash @master for 2s'];
 
-/** Later calls of a list read what earlier ones have written. */
+/** Each runs in every format. Later calls of a list read what earlier ones have written. */
 const CALLS = [
-  [
-    'run TARGET CRASH --verbose --out run.json',
-    'explain run.json --verbose',
-    'lab run.json --export stored.html',
-  ],
-  ['run TARGET CRASH --trace messages', 'explain TARGET CRASH --json', 'lab TARGET --export lab.html'],
-  [
-    'check TARGET --verbose --save saved',
-    ...['json', 'sarif', 'junit', 'github'].map((each) => `check TARGET --format ${each}`),
-  ],
-  ['check TARGET --fix --unsafe-fixes'],
-  [`test TARGET ${QUICK} --verbose --junit junit.xml`, `test TARGET ${QUICK} --json`],
-  [
-    `test TARGET --baseline BASELINE CRASH ${QUICK} --verbose`,
-    `test TARGET --baseline BASELINE CRASH ${QUICK} --md`,
-  ],
-  ['survive TARGET --runs 1 --verbose --html survive.html'],
-  [`explore TARGET CRASH --vary appendonly=yes,no ${QUICK} --json --html study.html`],
+  ['run TARGET CRASH', 'explain run.json', 'lab run.json'],
+  ['explain TARGET CRASH', 'lab TARGET'],
+  ['check TARGET --save saved'],
+  [`test TARGET ${QUICK}`],
+  [`test TARGET --baseline BASELINE CRASH ${QUICK}`],
+  ['survive TARGET --runs 1'],
+  [`explore TARGET CRASH --vary appendonly=yes,no ${QUICK}`],
+  ['alerts RULES TARGET --runs 1'],
 ];
 
 const withMarkers = (files, version) =>
@@ -55,18 +45,19 @@ test.for(shareOf(cases, 27))(
       ...mapKeys(withMarkers(files, 'b'), (_, name) => `old/${name}`),
     };
     const cwd = writeFiles(given);
-    const words = { TARGET: join('new', target), BASELINE: join('old', target), CRASH };
+    const words = { TARGET: join('new', target), BASELINE: join('old', target), CRASH, RULES };
     const texts = [];
     for (const call of calls) {
       const args = call.split(' ').flatMap((word) => words[word] ?? word);
-      const { status, out, err } = await runCli(args, { cwd });
+      const { status, text } = await inEveryFormat(args, cwd);
       // Not every command takes a scenario.
-      if (kind !== 'scenario') expect(status, err).toBeLessThan(2);
+      if (kind !== 'scenario') expect(status, text).toBeLessThan(2);
+      texts.push(text);
+    }
+    if (calls[0].startsWith('check')) {
+      const { out, err } = await runCli(['check', words.TARGET, '--fix', '--unsafe-fixes'], { cwd });
       texts.push(out, err);
     }
-    const written = readdirSync(cwd, { recursive: true })
-      .filter((file) => !Object.hasOwn(given, file) && statSync(join(cwd, file)).isFile())
-      .map((file) => readFileSync(join(cwd, file), 'utf8'));
-    expect([...texts, ...written, ...written.flatMap(unpacked)].join('\n').match(MARKER) ?? []).toEqual([]);
+    expect(texts.join('\n').match(MARKER) ?? []).toEqual([]);
   },
 );

@@ -1,10 +1,9 @@
 /** With a marker at any position of a log or a paste, nothing that `import` or `explain` prints or writes has it. */
 
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadDocumentInput } from '../../../src/lab/runResultInput.ts';
 import { runCli } from '../../support/cli.ts';
+import { inEveryFormat } from '../../support/everyFormat.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { shareOf } from '../../support/share.ts';
 import { MARKER, withMarkers } from './markers.ts';
@@ -143,18 +142,9 @@ function plantedInLog([lines, wrap = (line) => line]) {
 
 async function outputsOf(text) {
   const cwd = writeFiles({ 'input.txt': `${text}\n` });
-  const texts = [];
-  for (const call of [
-    'import input.txt --verbose --out run.json',
-    'explain input.txt --verbose',
-    'explain input.txt --json',
-  ]) {
-    const { status, out, err } = await runCli(call.split(' '), { cwd });
-    expect(status, err).toBeLessThan(3);
-    texts.push(out, err);
-  }
-  if (readdirSync(cwd).includes('run.json')) texts.push(readFileSync(join(cwd, 'run.json'), 'utf8'));
-  return texts.join('\n');
+  const imported = await inEveryFormat(['import', 'input.txt'], cwd);
+  const explained = await inEveryFormat(['explain', 'input.txt'], cwd);
+  return `${imported.text}\n${explained.text}`;
 }
 
 test.for([

@@ -1,6 +1,7 @@
 /** A marker at any position of an option reaches no screen, error or result. */
 import { expect, test } from 'vitest';
 import { runCli } from '../../support/cli.ts';
+import { inEveryFormat } from '../../support/everyFormat.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { shareOf } from '../../support/share.ts';
 import { INPUTS } from './inputs.ts';
@@ -39,16 +40,11 @@ test.each(CALLS.map((call) => [call.join(' '), call]))(
   '%s',
   async (_, [command, ...args]) => {
     const cwd = writeFiles(files);
-    const call = (last, format) => runCli([command, '.', ...args.slice(0, -1), last, format], { cwd });
-    expect((await call(args.at(-1), '--quiet')).status).toBeLessThan(2);
+    expect((await runCli([command, '.', ...args, '--quiet'], { cwd })).status).toBeLessThan(2);
     const leaks = [];
     for (const { text } of shareOf(withMarkers(args.at(-1), names), 25)) {
-      const screen = await call(text, '--verbose');
-      const json = screen.status === 2 ? screen : await call(text, '--json');
-      const found = [screen.out, screen.err, json.out, json.err]
-        .join('\n')
-        .replace(AS_NAME, '')
-        .match(MARKER);
+      const outputs = await inEveryFormat([command, '.', ...args.slice(0, -1), text], cwd);
+      const found = outputs.text.replace(AS_NAME, '').match(MARKER);
       leaks.push(...[...new Set(found)].map((each) => `${text}  =>  ${each}`));
     }
     expect(leaks).toEqual([]);
@@ -84,10 +80,7 @@ test.each(
     ]),
   ].map((call) => [call.join(' '), call]),
 )('%s shows no password of its fault', async (_, call) => {
-  const cwd = writeFiles(files);
-  for (const format of ['--verbose', '--json']) {
-    const { out, err } = await runCli([...call, format], { cwd });
-    expect(out + err).not.toBe('');
-    expect((out + err).match(MARKER)).toBeNull();
-  }
+  const { text } = await inEveryFormat(call, writeFiles(files));
+  expect(text.trim()).not.toBe('');
+  expect(text.match(MARKER)).toBeNull();
 });

@@ -15,7 +15,6 @@ import { createPaint } from '../../../util/text/terminalColours.ts';
 import { summarizeAlertTimes } from '../alertTimes.ts';
 import type { AlertRunResult } from '../alertWorker.ts';
 import type { AlertsRequest } from '../arguments.ts';
-import { shownInstance } from '../shownLabels.ts';
 import { hasSidecarExporter } from '../sidecarExporters.ts';
 import { alertingVerdictOf, assessAlerts, type FaultResults } from '../verdicts.ts';
 import type { AlertView } from './alertScreen.ts';
@@ -73,7 +72,7 @@ function scenarioReport(
   const { ruleSet } = view;
   const alerts = summarizeAlertTimes(
     results.flatMap(({ fired, firedAtOtherPhases }) => [fired, ...firedAtOtherPhases]),
-  ).map((each) => ({ ...each, ...(each.node && { node: shownInstance(each.node, view.setup) }) }));
+  );
   const silent = alertNames(ruleSet).filter((name) => alerts.every(({ alert }) => alert !== name));
   const { unjudged } = ruleSet;
   const text = json ? JSON.stringify({ alerts, silent, unjudged }) : scenarioAlertsText(alerts, runs, view);

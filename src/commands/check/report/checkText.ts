@@ -7,9 +7,7 @@ import { headlineOf, SCREEN_LINES } from '../../../cli/screen.ts';
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
 import type { TimingDependence } from '../../../domain/deployment/changes/timingCorners.ts';
 import { effectsOf } from '../../../domain/deployment/changes/tradeOffs.ts';
-import type { Change } from '../../../domain/deployment/loadOptions.ts';
 import { formatVersion } from '../../../domain/deployment/versions/serverVersion.ts';
-import { shownChange } from '../../../domain/scenario/shownOptions.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
 import { COPY_HINT, hasWayOut } from '../../../input/waysOut.ts';
@@ -44,7 +42,7 @@ export interface CheckReport extends LintResult {
   /** Null if the deployment cannot be simulated. */
   readonly assumptions: Assumptions | null;
   readonly dependence?: TimingDependence | null;
-  readonly changes: readonly Change[];
+  readonly changes: readonly string[];
   readonly targetArgs: TargetArgs;
   /** Only set for a single config file. */
   readonly scope?: SingleFileScope;
@@ -136,7 +134,7 @@ function footerOf(report: CheckReport, commands: readonly string[] = []): string
   if (report.scope !== undefined) return singleFileFooter(report.scope, detail !== 'default', rows, next);
   if (assumptions === null) return [...rows, ...nextRow(next)];
   const seed = findings.find(({ played }) => played !== undefined)?.played?.seed;
-  const alsoAssumes = [...(seed === undefined ? [] : [`seed ${seed}`]), ...changes.map(shownChange)];
+  const alsoAssumes = [...(seed === undefined ? [] : [`seed ${seed}`]), ...changes];
   return [...rows, ...footerLines({ assumptions, alsoAssumes, dependence: report.dependence ?? null, next })];
 }
 

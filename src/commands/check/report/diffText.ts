@@ -3,7 +3,7 @@
 import { structuredPatch } from 'diff';
 import { fileText } from '../../../cli/positionText.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
-import { type FileSetting, settingsInFile } from './fileSettings.ts';
+import { type FileSetting, settingsInFile } from '../fileSettings.ts';
 
 export interface ChangedFile {
   readonly file: string;

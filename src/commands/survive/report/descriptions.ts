@@ -3,7 +3,6 @@
 import type { Footer } from '../../../cli/footer.ts';
 import { libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { formatLibraryOptions } from '../../../domain/clients/optionFixes.ts';
-import { shownLibrary } from '../../../domain/clients/shownClient.ts';
 import { howToAllowDataLoss } from '../../../domain/deployment/allowedRules.ts';
 import { hasUnknownRoles } from '../../../domain/verdict/notChecked.ts';
 import { colocatedNodeOf } from '../../../simulation/run/machineLayout.ts';
@@ -192,12 +191,8 @@ export function hostItems({ topology }: Survival): string[] {
 /** What tells the results of one command apart: the master's name, the client library, or both. */
 export function survivalLabel(survival: Survival, all: readonly Survival[]): string {
   const masterOf = ({ topology }: Survival) => survivalMaster(topology);
-  const clientOf = ({ scenario }: Survival) => {
-    const { library } = scenario.clients[0]!;
-    return library === undefined
-      ? ''
-      : [libraryLabel(library), ...formatLibraryOptions(library, shownLibrary(library).options)].join(', ');
-  };
+  const clientOf = ({ client }: Survival) =>
+    client === null ? '' : [libraryLabel(client), ...formatLibraryOptions(client, client.options)].join(', ');
   return [masterOf, clientOf]
     .filter((labelOf) => new Set(all.map(labelOf)).size > 1)
     .map((labelOf) => labelOf(survival))

@@ -1,7 +1,6 @@
 /** Formats the result of `sentinelsim survive` as one JSON document. */
 
 import { withRenamedKey } from '../../../cli/withRenamedKey.ts';
-import { shownLibrary } from '../../../domain/clients/shownClient.ts';
 import { type KnownFailure, verdictFields } from '../../../domain/verdict/verdict.ts';
 import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import type { SurvivalRow } from '../survivalRows.ts';
@@ -21,12 +20,11 @@ function rowJson({ what, isSurvived, kinds, summary, failures }: SurvivalRow) {
   };
 }
 
-function survivalJson({ topology, scenario, one, two, doubleRuns, lines, change }: Survival) {
+function survivalJson({ topology, client, one, two, doubleRuns, lines, change }: Survival) {
   const [group] = masterGroupsOf(topology.deployment);
-  const { library } = scenario.clients[0]!;
   return {
     master: group?.name ?? null,
-    client: library === undefined ? null : shownLibrary(library),
+    client,
     machines: [...topology.deployment.boxes.values()],
     one,
     two,

@@ -7,7 +7,6 @@ import { adviceJson, causeAndFixOfFailure, causeAndFixOfTest } from '../../../cl
 import type { FailureAdvice } from '../../../diagnosis/repair/adviseOnFailure.ts';
 import { SURVIVES_RESTARTS } from '../../../domain/scenario/operations.ts';
 import { entryValue } from '../../../domain/scenario/timelineSyntax.ts';
-import { shownEntries } from '../../../domain/secrets/shownEntries.ts';
 import { idsToAllow } from '../../../domain/verdict/acceptance.ts';
 import { type KnownFailure, type Verdict, verdictFields } from '../../../domain/verdict/verdict.ts';
 import { formatGitHubAnnotation } from '../../../util/text/escapes.ts';
@@ -66,7 +65,7 @@ function findingJson(finding: SearchFinding, saved: SavedCounterexample | undefi
             violation: counterexample.violation,
             shrinks: counterexample.shrinks,
             ...(counterexample.otherSeeds && { otherSeeds: counterexample.otherSeeds }),
-            timeline: shownEntries(counterexample.saved ?? counterexample.prepared.scenario).map(entryValue),
+            timeline: saved!.timeline.map(entryValue),
             replay: commandText(saved!),
           },
   };

@@ -1,12 +1,12 @@
 /** The settings in a file that `check --fix` edits, as its diff may show them. */
 
 import { sortBy } from 'es-toolkit';
-import { canonicalDirective } from '../../../../models/redis/config/directives.ts';
-import { shownConfLine } from '../../../domain/deployment/config/shownConfLine.ts';
-import { isSecretName } from '../../../domain/shown/redactCommands.ts';
-import { NAME } from '../../../domain/shown/shownSetting.ts';
-import { readYaml, toPlain, type YamlNode } from '../../../util/parsing/yamlTree.ts';
-import { OMITTED } from '../../../util/text/shownWords.ts';
+import { canonicalDirective } from '../../../models/redis/config/directives.ts';
+import { shownConfLine } from '../../domain/deployment/config/shownConfLine.ts';
+import { isSecretName } from '../../domain/shown/redactCommands.ts';
+import { NAME } from '../../domain/shown/shownSetting.ts';
+import { readYaml, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { OMITTED } from '../../util/text/shownWords.ts';
 
 export interface FileSetting {
   readonly lines: readonly number[];
