@@ -37,25 +37,18 @@ export function earlyFailureLine(wordings: readonly string[]): string {
 
 const MAX_FURTHER_FAILURES = 2;
 
-/** The first known failure in full. Of the others, `check` shows its own. */
+/** The first known failure in full. The row `Reasons` names the others that have no sentence here. */
 export function knownFailureTexts([first, ...others]: readonly KnownFailure[]): string[] {
   if (first === undefined) return [];
   const unread = others.filter(({ isUnreadFile }) => isUnreadFile);
   const distinct = uniqBy(others, ({ code }) => code).filter(
     ({ code, isUnreadFile }) => code !== first.code && !isUnreadFile,
   );
-  const [ofCheck, ofRuns] = [true, false].map((isLinted) =>
-    distinct.filter(({ source }) => ['check', 'snapshot', 'input'].includes(source) === isLinted),
-  ) as [KnownFailure[], KnownFailure[]];
-  const unlisted = ofRuns.length - MAX_FURTHER_FAILURES;
+  const ofRuns = distinct.filter(({ source }) => !['check', 'snapshot', 'input'].includes(source));
   return [
     first.text,
     ...unread.map(({ text }) => text),
     ...ofRuns.slice(0, MAX_FURTHER_FAILURES).map(({ text }) => `Also: ${text}`),
-    ...(unlisted > 0 ? [`--json lists ${pluralize(unlisted, 'more problem')}.`] : []),
-    ...(ofCheck.length === 0
-      ? []
-      : [`sentinelsim check shows ${pluralize(ofCheck.length, 'more problem')}.`]),
   ];
 }
 

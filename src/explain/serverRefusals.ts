@@ -2,10 +2,12 @@
  * Finds out from a server's own state why it refused writes, by replaying the run up to each client's first
  * refusal.
  */
+
 import type { WriteRecord } from '../../models/client/state.ts';
 import { type RedisState, type WriteRefusal, whyWritesRefused } from '../../models/redis/index.ts';
 import { createEndpointResolver, presentNodeAt } from '../simulation/run/addressResolution.ts';
 import type { Cluster } from '../simulation/run/cluster.ts';
+import { clientProcessNames } from '../simulation/run/machineLayout.ts';
 import { processOf } from '../simulation/run/nodeRoles.ts';
 import type { Simulation } from '../simulation/run/simulation.ts';
 import { formatMs, formatNumber, pluralize } from '../util/text/format.ts';
@@ -27,18 +29,25 @@ const SERVER_REFUSAL_KINDS = new Set(['OOM', 'MISCONF', 'READONLY', 'NOREPLICAS'
 
 /** Returns each client's first refusal of each kind. `restart` creates a fresh simulation of the same run. */
 export function serverRefusals({ cluster, zeroUs }: Simulation, restart: () => Simulation): ServerRefusal[] {
-  const received = cluster.scenario.clients.flatMap(({ name }) => {
+  const { clients, deployment } = cluster.scenario;
+  // A master-side client has a process beside each server.
+  const processes = clients
+    .flatMap((client) =>
+      clientProcessNames(client, deployment).map((name) => ({ client: client.name, name })),
+    )
+    .filter(({ name }) => cluster.processByName.has(name));
+  const received = processes.flatMap(({ client, name }) => {
     const state = processOf(cluster, name).state as WriteRecord | null;
     const refused = state?.refused.filter(({ kind }) => SERVER_REFUSAL_KINDS.has(kind)) ?? [];
-    return refused.map(({ kind, firstUs }) => ({ client: name, kind, atUs: firstUs - zeroUs }));
+    return refused.map(({ kind, firstUs }) => ({ client, name, kind, atUs: firstUs - zeroUs }));
   });
   if (received.length === 0) return [];
   const simulation = restart();
   received.sort((a, b) => a.atUs - b.atUs);
-  return received.flatMap(({ client, kind, atUs }) => {
+  return received.flatMap(({ client, name, kind, atUs }) => {
     simulation.runTo(atUs - 1);
-    const { connectedTo } = processOf(simulation.cluster, client).state as WriteRecord;
-    const node = createEndpointResolver(simulation.cluster)(connectedTo, client);
+    const { connectedTo } = processOf(simulation.cluster, name).state as WriteRecord;
+    const node = createEndpointResolver(simulation.cluster)(connectedTo, name);
     const server =
       node === undefined ? null : (processOf(simulation.cluster, node).state as RedisState | null);
     const refusal = server === null ? null : whyWritesRefused(server);

@@ -8,6 +8,7 @@ import {
 } from '../domain/deployment/allowedRules.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { type DeploymentDraft, filesOfNodes } from '../domain/deployment/deploymentDraft.ts';
+import { coversId } from '../domain/deployment/ids.ts';
 import type { Setting } from '../domain/deployment/loadOptions.ts';
 import { notCheckedOf } from '../domain/verdict/notChecked.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
@@ -39,20 +40,20 @@ export function allowedByComment(line: string): readonly string[] {
   return ALLOW_COMMENT.exec(line)?.[1]?.split(/\s*,\s*/) ?? [];
 }
 
-/** The numbers of the lines that have a comment which allows the rule. */
-function allowCommentLines(file: string, id: string): readonly number[] {
+/** The numbers of the lines that have a comment with a matching id. */
+function allowCommentLines(file: string, matches: (id: string) => boolean): readonly number[] {
   const opened = readText(file);
   if ('error' in opened) return [];
   return opened.text
     .split('\n')
-    .flatMap((line, index) => (allowedByComment(line).includes(id) ? index + 1 : []));
+    .flatMap((line, index) => (allowedByComment(line).some(matches) ? index + 1 : []));
 }
 
 /** Replication spreads a loss to all servers, so this comment counts anywhere in the files of any of them. */
 export function readCacheComments({ file, redis, sentinels }: DeploymentDraft): readonly AllowedRule[] {
   if (!canDeclareCacheByComment(sentinels.map(({ node }) => node))) return [];
   return [...new Set([file, ...filesOfNodes(redis)])].flatMap((each) =>
-    allowCommentLines(each, DATA_LOSS_RULE).map((line) => ({
+    allowCommentLines(each, (id) => id === DATA_LOSS_RULE).map((line) => ({
       id: DATA_LOSS_RULE,
       at: { file: each, line, column: 1 },
     })),
@@ -72,6 +73,7 @@ export function withAllowComments(deployment: Deployment): Deployment {
 
 /** Whether a comment on or above the line allows the rule, or a comment anywhere in the file allows `itemId`. */
 export function isAllowedAt({ file, line }: Position, rule: string, itemId?: string): boolean {
-  if (itemId !== undefined && allowCommentLines(file, itemId).length > 0) return true;
-  return allowCommentLines(file, rule).some((each) => each === line || each === line - 1);
+  const coversItem = (id: string): boolean => id !== rule && coversId(id, itemId!);
+  if (itemId !== undefined && allowCommentLines(file, coversItem).length > 0) return true;
+  return allowCommentLines(file, (id) => id === rule).some((each) => each === line || each === line - 1);
 }

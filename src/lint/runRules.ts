@@ -1,7 +1,7 @@
 /** Runs lint rules on a deployment and drops the findings that the user has suppressed. */
 
 import { changesUsers, denialAdvice } from '../domain/causes/denialAdvice.ts';
-import { DATA_LOSS_RULE } from '../domain/deployment/allowedRules.ts';
+import { DATA_LOSS_RULE, isAllowed } from '../domain/deployment/allowedRules.ts';
 import { withoutInvented } from '../domain/deployment/inventedValues.ts';
 import { withCompatibleDirectiveNames } from '../domain/deployment/versions/versions.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
@@ -160,12 +160,12 @@ export function findAll(
 }
 
 export function runRules(context: LintContext, rules: readonly LintRule[], isProven?: Proof): LintResult {
-  const allowed = new Set(context.draft.allowed?.map(({ id }) => id));
+  const allow = context.draft.allowed?.map(({ id }) => id) ?? [];
   const all = findAll(context, rules, isProven);
   const findings = all.filter(
     (finding) =>
-      !allowed.has(finding.rule.id) &&
-      !allowed.has(allowIdOf(finding)) &&
+      !isAllowed({ allow }, allowIdOf(finding)) &&
+      !allow.includes(finding.rule.id) &&
       !isAllowedAt(finding.at, finding.rule.id, finding.allowId),
   );
   return { findings, allowed: all.length - findings.length };

@@ -5,6 +5,7 @@ import { denialAdvice, type Requester } from '../domain/causes/denialAdvice.ts';
 import { planOfUsed } from '../domain/clients/libraryChoice.ts';
 import {
   APPLICATION_RULE,
+  APPLICATION_STOPS_ID,
   type ApplicationWiring,
   type Stated,
   type StatedLogin,
@@ -320,7 +321,9 @@ export function applicationFailures(
           text,
           fix: fixOf(wiring.name, deviations.slice(index)),
           at,
-          allow: APPLICATION_RULE,
+          allow: application.neverWrites
+            ? `${APPLICATION_RULE}/never-writes,${APPLICATION_STOPS_ID}`
+            : APPLICATION_STOPS_ID,
           outcome: 'writes-stop',
           application,
         },

@@ -1,7 +1,8 @@
 /** A run of the user's faults that loses earlier data, or ends in a bad state, gets no plain PASS. */
 
 import { DATA_LOSS_RULE } from '../domain/deployment/allowedRules.ts';
-import { narrowId, RUN_RULES } from '../domain/verdict/acceptance.ts';
+import { narrowId } from '../domain/deployment/ids.ts';
+import { RUN_RULES } from '../domain/verdict/acceptance.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { capitalize } from '../util/text/format.ts';
 import type { BadEnd } from './search/badEnds.ts';

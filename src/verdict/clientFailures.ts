@@ -1,11 +1,14 @@
 /** The known failures of the project's own applications: client libraries, and connections to one fixed server. */
 
 import { basename } from 'node:path';
+import { uniq } from 'es-toolkit';
 import { hasDefaultOptions, howToStateOptions, libraryLabel } from '../domain/clients/libraryChoice.ts';
 import { shownClientText } from '../domain/clients/shownClient.ts';
-import { APPLICATION_RULE } from '../domain/deployment/applicationWiring.ts';
+import { APPLICATION_RULE, APPLICATION_STOPS_ID } from '../domain/deployment/applicationWiring.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
-import { narrowId, RUN_RULES } from '../domain/verdict/acceptance.ts';
+import { narrowId } from '../domain/deployment/ids.ts';
+import type { HarmKind } from '../domain/runResult/harmKinds.ts';
+import { RUN_RULES } from '../domain/verdict/acceptance.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import type { ApplicationUnderTest } from '../experiment/runner/applications.ts';
 import type { ClientFaultName, ClientOutcome } from '../experiment/runner/clientOutcomes.ts';
@@ -43,8 +46,22 @@ function failureText({ outcomes, slowFaults, loginProblem }: Forecast): string {
   return `${effect} when ${FAULT_CLAUSES[fault]}`;
 }
 
+function harmsOfOutcome({ end, wroteToOldMaster }: ClientOutcome): HarmKind[] {
+  if (end === 'writes') return [wroteToOldMaster ? 'lost-writes' : 'downtime'];
+  return wroteToOldMaster ? ['writes-stop', 'lost-writes'] : ['writes-stop'];
+}
+
+function harmsOf({ outcomes, slowFaults, loginProblem }: Forecast): HarmKind[] {
+  if (loginProblem !== null) return ['login-refused'];
+  return slowFaults.flatMap((name) => harmsOfOutcome(outcomes[name]));
+}
+
 /** `failure` says what fails with this library. */
-function libraryFailure(application: ApplicationUnderTest, failure: Clauses): KnownFailure {
+function libraryFailure(
+  application: ApplicationUnderTest,
+  failure: Clauses,
+  harms: readonly string[],
+): KnownFailure {
   const label = libraryLabel(application.library);
   const options = hasDefaultOptions(application.library) ? 'its default' : 'your';
   const flag = `--client ${shellQuote(shownClientText(application.text))}`;
@@ -52,7 +69,8 @@ function libraryFailure(application: ApplicationUnderTest, failure: Clauses): Kn
   const hint = service !== undefined && hasDefaultOptions(library) ? howToStateOptions(service) : '';
   const main = `With ${label}${service === undefined ? '' : ' (assumed)'} and ${options} options (${flag}), ${failure.main}`;
   const text = paragraphOf([{ ...failure, main }, hint]);
-  const allow = narrowId(RUN_RULES.clientLibrary, library.like.split('@')[0]!);
+  const rule = narrowId(RUN_RULES.clientLibrary, library.like.split('@')[0]!);
+  const allow = uniq(harms.map((harm) => narrowId(rule, harm))).join(',');
   return { source: 'library', code: label, text, allow, sentences: [{ ...failure, main }, hint] };
 }
 
@@ -64,7 +82,11 @@ export interface OwnLibraryResult {
 }
 
 export const testedLibraryFailures = (tested: readonly OwnLibraryResult[]): KnownFailure[] =>
-  tested.flatMap(({ application, failure }) => (failure ? libraryFailure(application, failure) : []));
+  tested.flatMap(({ application, failure, failedCheck }) =>
+    failure
+      ? libraryFailure(application, failure, [failedCheck === 'writes-go-on' ? 'writes-stop' : failedCheck!])
+      : [],
+  );
 
 export const isResultBehind = ({ text }: KnownFailure, result: OwnLibraryResult): boolean =>
   testedLibraryFailures([result])[0]?.text === text;
@@ -75,7 +97,7 @@ export const slowLibraryFailures = (all: Forecasts | null): KnownFailure[] =>
     each.recoversPromptly
       ? []
       : {
-          ...libraryFailure(each, { main: failureText(each) }),
+          ...libraryFailure(each, { main: failureText(each) }, harmsOf(each)),
           ...(each.fix && {
             fix: `Give it the options ${each.fix.text}. Tried: writes resume within ${formatDowntime(each.fix.waitMs)}.`,
           }),
@@ -91,6 +113,6 @@ export function pinnedApplicationFailures(
     if (isAllowedAt(at, APPLICATION_RULE)) return [];
     if (!test().tests.some(({ master, heir }) => master === node && heir !== null)) return [];
     const text = `${service} connects directly to ${node}, without Sentinel (${basename(at.file)}:${at.line}).`;
-    return { source: 'run', code: 'direct-connection', text, allow: APPLICATION_RULE };
+    return { source: 'run', code: 'direct-connection', text, allow: APPLICATION_STOPS_ID };
   });
 }

@@ -1,10 +1,11 @@
 /** The one table of what stands against a PASS. Every caller gets every row, unless the row says why not. */
 
+import { isSubset } from 'es-toolkit';
 import { DATA_LOSS_RULE } from '../domain/deployment/allowedRules.ts';
-import type { Deployment } from '../domain/deployment/deployment.ts';
-import { idOfFailedCheck, idsOf, narrowId, RUN_RULES, unlessAllowed } from '../domain/verdict/acceptance.ts';
+import { RUNBOOK_STEP_ITEM } from '../domain/deployment/coverage.ts';
+import { narrowId } from '../domain/deployment/ids.ts';
+import { idOfFailedCheck, idsOf, RUN_RULES, unlessAllowed } from '../domain/verdict/acceptance.ts';
 import {
-  notCheckedInRun,
   notCheckedOf,
   refutingInputOf,
   startFailuresOf,
@@ -97,7 +98,7 @@ const failedTest = (
   checks: readonly string[],
   code: string = RUN_RULES.testFails,
 ): KnownFailure => ({
-  ...shownByRun(code, paragraphOf([clauses]), checks.map(idOfFailedCheck).join(',') || RUN_RULES.testFails),
+  ...shownByRun(code, paragraphOf([clauses]), checks.map(idOfFailedCheck).join(',')),
   sentences: [clauses],
 });
 
@@ -300,8 +301,8 @@ export const COMMAND_EVIDENCE = {
   },
   skippedStep: {
     when: '`rehearse` skips a command that may change the cluster.',
-    warn: (deployment: Deployment, reason: string) =>
-      notCheckedInRun(deployment, 'runbook-step', `${reason}, which may change the cluster`),
+    warn: (reason: string, allow: string) =>
+      shownByRun(RUNBOOK_STEP_ITEM, `Not checked: ${reason}, which may change the cluster.`, allow),
   },
   failedTest: {
     when: '`explore` leads with a variant that fails a check of `test`.',
@@ -347,9 +348,9 @@ const HARM_ROWS: readonly WarningSource[] = ROWS.filter((row) =>
 export const REFUTING_ROWS: readonly WarningSource[] = [EVIDENCE.unsimulatedCommands, EVIDENCE.refutingInput];
 export const PER_RUN_ROWS = ROWS.filter(({ isPerRun }) => isPerRun);
 
-function repeats({ code, allow, subject }: FoundFailure, earlier: KnownFailure): boolean {
-  if (subject !== earlier.application?.name) return false;
-  return code === earlier.code && allow === earlier.allow;
+function repeats(failure: FoundFailure, earlier: KnownFailure): boolean {
+  if (failure.subject !== earlier.application?.name || failure.code !== earlier.code) return false;
+  return isSubset(idsOf([earlier]), idsOf([failure]));
 }
 
 /** What the user has not allowed, the most important first. */

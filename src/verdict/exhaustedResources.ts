@@ -1,7 +1,7 @@
 /** Names the limits on memory and disk that a run has reached. */
 
 import { uniqBy } from 'es-toolkit';
-import { allowsDataLoss, allowsNotChecked, notCheckedId } from '../domain/deployment/allowedRules.ts';
+import { allowsDataLoss, isAllowed, notCheckedId } from '../domain/deployment/allowedRules.ts';
 import type { RunDocument } from '../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import {
@@ -11,6 +11,7 @@ import {
 } from '../domain/scenario/resourceShortages.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
 import { placeSuffix } from '../domain/verdict/notChecked.ts';
+import type { BadOutcome } from '../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { isAllowedAt } from '../lint/readAllowed.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
@@ -48,11 +49,17 @@ export function shortageText(shortage: Shortage): string {
   return at === undefined ? shortage.message : `${withoutFullStop(shortage.message)}${placeSuffix(at)}.`;
 }
 
-function isAllowed({ deployment }: Scenario, shortage: Shortage): boolean {
+const outcomeOf = ({ effect }: Shortage): BadOutcome => (effect === 'eviction' ? 'data-lost' : 'writes-stop');
+
+function idOf(shortage: Shortage): string {
   const { rule, notChecked } = shortage;
-  if (deployment.allow?.includes(rule) || (notChecked && allowsNotChecked(deployment, notChecked)))
-    return true;
-  return isAllowedAt(shortagePosition(shortage), rule, notChecked && notCheckedId(notChecked));
+  return notChecked ? notCheckedId(notChecked) : `${rule}/${outcomeOf(shortage)}`;
+}
+
+function isAccepted({ deployment }: Scenario, shortage: Shortage): boolean {
+  const { rule } = shortage;
+  if (isAllowed(deployment, rule) || isAllowed(deployment, idOf(shortage))) return true;
+  return isAllowedAt(shortagePosition(shortage), rule, idOf(shortage));
 }
 
 /** Unlike `check`, this needs no files. */
@@ -60,18 +67,18 @@ export function shortageFailures({ scenario }: PreparedRun): KnownFailure[] {
   const shortages = resourceShortagesOf(scenario).filter(
     (each) =>
       each.certainty !== 'possible' &&
-      !isAllowed(scenario, each) &&
+      !isAccepted(scenario, each) &&
       !(each.effect === 'eviction' && allowsDataLoss(scenario.deployment)),
   );
   const codeOf = ({ rule, notChecked }: Shortage) => (notChecked ? notCheckedId(notChecked) : rule);
-  return uniqBy(shortages, codeOf).map((each) => ({
+  return uniqBy(shortages, idOf).map((each) => ({
     source: each.notChecked ? 'input' : 'check',
     code: codeOf(each),
     text: shortageText(each),
     fix: each.fix,
     at: shortagePosition(each),
-    allow: codeOf(each),
-    ...(!each.notChecked && { outcome: each.effect === 'eviction' ? 'data-lost' : 'writes-stop' }),
+    allow: idOf(each),
+    ...(!each.notChecked && { outcome: outcomeOf(each) }),
   }));
 }
 
@@ -86,7 +93,7 @@ export interface ExhaustedResource {
 /** One for each effect. */
 export function exhaustedResourcesOf(scenario: Scenario, document: RunDocument): ExhaustedResource[] {
   const forecast = resourceShortagesOf(scenario)
-    .filter((each) => ['certain', 'undecided'].includes(each.certainty) && !isAllowed(scenario, each))
+    .filter((each) => ['certain', 'undecided'].includes(each.certainty) && !isAccepted(scenario, each))
     .map((each) => ({
       effect: each.effect,
       text: shortageText(each),

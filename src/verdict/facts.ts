@@ -118,10 +118,10 @@ export function factsOf(known: KnownFacts) {
       libraries().length === 0 ? null : forecastsOf(plain(), failoverTest(), libraries()),
     ),
     ownLibraries: knownOr(known.ownLibraries, () =>
-      libraries().map((application) => ({
-        application,
-        failure: trySingleFaults(plain(), seed, [application], { repeats: true }).failure,
-      })),
+      libraries().map((application) => {
+        const { failure, failedChecks } = trySingleFaults(plain(), seed, [application], { repeats: true });
+        return { application, failure, failedCheck: failedChecks?.[0] };
+      }),
     ),
   };
 }

@@ -5,7 +5,10 @@ import type { Deployment } from '../domain/deployment/deployment.ts';
 import {
   type AfterRun,
   FOLLOW_UP_FAULTS,
-  followUpIdOf,
+  followUpIdsOf,
+  nextCrashIdsOf,
+  withNewIds,
+  withOtherHarms,
   worstFollowUpsFirst,
 } from '../domain/runResult/followUp.ts';
 import { followUpHarmText } from '../domain/runResult/followUpText.ts';
@@ -38,9 +41,14 @@ export function combineAfterRuns<Item extends AfterRun>(
   const failing = items.filter((each) => followUpFailures(each, deployment).length > 0);
   const byCrash = failing.filter((each) => followUpFailures(each, deployment).some(isNextCrashFailure));
   const worst = worstAfterRun(byCrash) ?? worstAfterRun(failing) ?? worstAfterRun(items);
-  const all = [worst, ...items].flatMap((each) => each?.followUps ?? []);
-  if (worst === undefined || all.length === 0) return worst;
-  return { ...worst, followUps: worstFollowUpsFirst(uniqBy(all, followUpIdOf)) };
+  if (worst === undefined) return undefined;
+  const crashes = items.flatMap(({ nextCrash }) => nextCrash ?? []);
+  const all = [worst, ...items].flatMap(({ followUps = [] }) => followUps);
+  return {
+    ...worst,
+    nextCrash: withOtherHarms(worst.nextCrash!, crashes),
+    ...(all.length > 0 && { followUps: worstFollowUpsFirst(withNewIds(all, followUpIdsOf)) }),
+  };
 }
 
 /** Tries the first few runs, and the first run with each other end state. */
@@ -66,30 +74,27 @@ export const isNextCrashFailure = ({ code }: KnownFailure): boolean => code === 
 export const isFollowUpFailure = (failure: KnownFailure): boolean =>
   failure.code === FOLLOW_UP_FAULTS || isNextCrashFailure(failure);
 
-/** A clause. A fault that the run leaves open is no mistake. */
-function crashWarningOf(next: NextCrash): string | undefined {
-  if (next.isSpoilt) return spoiltText(next);
-  const hasOpenFault = next.down.length > 0 || next.hasPartition;
-  return next.noTrial === 'breaks-later' && !hasOpenFault
-    ? 'writes would fail soon after the end'
-    : undefined;
-}
-
-function failureOf(code: string, allow: string, warning: string, seed: number | undefined): KnownFailure {
+function failureOf(code: string, ids: string[], warning: string, seed: number | undefined): KnownFailure {
   const text = `${capitalize(warning)}${seed === undefined ? '' : ` (seed ${seed})`}.`;
-  return { source: 'run', code, text, allow };
+  return { source: 'run', code, text, allow: ids.join(',') };
 }
 
-/** One for each id that is not allowed. The first is the one that the row `After` tells. */
+function nextCrashFailure(next: NextCrash): KnownFailure {
+  const warning = next.isSpoilt ? spoiltText(next) : 'writes would fail soon after the end';
+  return failureOf(SURVIVES_NEXT_CRASH, nextCrashIdsOf(next), warning, next.seed);
+}
+
+/** Those with an id that is not allowed. The first is the one that the row `After` tells. */
 export function followUpFailures(
   { nextCrash, followUp, followUps = [] }: AfterRun,
   deployment: Deployment,
 ): KnownFailure[] {
-  const failures = uniqBy(followUp ? [followUp, ...followUps] : followUps, followUpIdOf).map((each) =>
-    failureOf(FOLLOW_UP_FAULTS, followUpIdOf(each), followUpHarmText(each), each.seed),
-  );
-  const warning = nextCrash && crashWarningOf(nextCrash);
-  if (warning !== undefined)
-    failures.unshift(failureOf(SURVIVES_NEXT_CRASH, SURVIVES_NEXT_CRASH, warning, nextCrash!.seed));
-  return unlessAllowed(deployment, failures);
+  const crashes = nextCrash ? [nextCrash, ...(nextCrash.alsoSpoilt ?? [])] : [];
+  const others = withNewIds(followUp ? [followUp, ...followUps] : followUps, followUpIdsOf);
+  return unlessAllowed(deployment, [
+    ...withNewIds(crashes, nextCrashIdsOf).map(nextCrashFailure),
+    ...others.map((each) =>
+      failureOf(FOLLOW_UP_FAULTS, followUpIdsOf(each), followUpHarmText(each), each.seed),
+    ),
+  ]);
 }

@@ -8,7 +8,6 @@ import { notCheckedInRun } from '../domain/verdict/notChecked.ts';
 import { outcomeRankOf } from '../domain/verdict/outcomes.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import {
-  allowIdOfOperation,
   isSetUpByJob,
   type OperationResult,
   type OperationResults,
@@ -46,7 +45,7 @@ export function operationFailures(
     const { outcome, text: effect } = worst.failure!;
     const text = `${capitalize(effect)} after ${operationCaseText(worst, deployment)}.`;
     if (isRequired) return [{ ...common, text, outcome, required: 'failed' }];
-    const ids = new Set(failed.map(allowIdOfOperation));
+    const ids = new Set(failed.flatMap(({ openIds }) => openIds));
     if (untried !== undefined && !deployment.isSnapshot) ids.add(notCheckedId(UNTRIED_ITEM));
     return [{ ...common, text, outcome, allow: [...ids].join(',') }];
   }

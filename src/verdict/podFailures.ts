@@ -1,6 +1,7 @@
 /** What fails, or stays broken, after a container crash or a deletion of the master's pod. */
 
-import { narrowId, RUN_RULES } from '../domain/verdict/acceptance.ts';
+import { narrowId } from '../domain/deployment/ids.ts';
+import { RUN_RULES } from '../domain/verdict/acceptance.ts';
 import type { KnownFailure } from '../domain/verdict/verdict.ts';
 import { groupBy } from '../util/sorted.ts';
 import { pluralize } from '../util/text/format.ts';

@@ -26,7 +26,7 @@ import { neededCases } from './search/neededCases.ts';
 
 export interface TriedFaults extends Pick<SingleFaultPlan, 'untriedMasters'> {
   readonly failure?: Clauses;
-  /** With `findsAllFailures`, the names of all checks that fail and are not allowed. */
+  /** The first check that fails; with `findsAllFailures`, all that fail and are not allowed. */
   readonly failedChecks?: readonly string[];
   /** True if a check fails whose failure the user allows. */
   readonly hasAllowedFailure?: boolean;
@@ -94,7 +94,8 @@ export function trySingleFaults(
         }
         const failedRun = { run: run.run, violation: verdict.clauses?.main ?? verdict.violation };
         if (failedChecks.size === 0) first = { failure: failureOf(faultCase, verdict), failedRun };
-        if (!findsAllFailures) return { ...first, untriedMasters: [], scriptAssumptions };
+        if (!findsAllFailures)
+          return { ...first, failedChecks: [name], untriedMasters: [], scriptAssumptions };
         failedChecks.add(name);
       }
     }

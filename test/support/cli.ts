@@ -3,6 +3,7 @@
 import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
+import type { CommandRequest } from '../../src/cli/command.ts';
 import { withOutputsOf } from '../../src/cli/commandPaths.ts';
 import { rememberTypedArgs } from '../../src/cli/typedOptions.ts';
 import { COMMANDS, runCommandLine } from '../../src/main.ts';
@@ -38,12 +39,8 @@ export function withHost<Status>(
 }
 
 /** For a command, or a stage of one, that a test calls itself. */
-export const withOutputs = (request, work) =>
-  withOutputsOf(
-    COMMANDS.find(({ name }) => name === request.command),
-    request,
-    async () => work(),
-  );
+export const withOutputs = (request: CommandRequest, work: () => Promise<number>) =>
+  withOutputsOf(COMMANDS.find(({ name }) => name === request.command)!, request, work);
 
 export const runCli = (args: readonly string[], { input = '', ...options } = {}) =>
   withHost(

@@ -1,9 +1,11 @@
 /** Runs a call in every format that its command defines, so that a law on outputs cannot leave one out. */
+
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, inflateRawSync } from 'node:zlib';
+import { attempt } from 'es-toolkit';
 import { defineCommands } from '../../src/cli/parseArguments.ts';
-import { COMMANDS } from '../../src/main.ts';
+import { COMMANDS, parseArguments } from '../../src/main.ts';
 import { runCli } from './cli.ts';
 import { runInFormats } from './stages.ts';
 
@@ -14,7 +16,7 @@ const NO_FORMATS = [
 ];
 
 /** The first list is `--verbose` with each file that the command can write. */
-export function formatsOf(name) {
+function formatsOf(name) {
   const { options } = defineCommands(COMMANDS).program.commands.find((each) => each.name() === name);
   const fileOptions = Object.keys(COMMANDS.find((each) => each.name === name).outputFiles?.({}) ?? {});
   const files = fileOptions.flatMap((option) => [option, `${name}.${option === '--out' ? 'json' : 'html'}`]);
@@ -44,7 +46,12 @@ const filesIn = (folder) =>
 /** The exit status of the first format, and all that any of them prints or writes in `cwd`. */
 export async function inEveryFormat(args, cwd) {
   const before = filesIn(cwd);
-  const formats = formatsOf(args[0]);
+  const [first, ...others] = formatsOf(args[0]);
+  // Some formats need another option, as `test --md` does `--baseline`.
+  const formats = [
+    first,
+    ...others.filter((flags) => attempt(() => parseArguments([...args, ...flags]))[0] === null),
+  ];
   // A stage throws where the command line prints an error.
   const results = await runInFormats(args, formats, { cwd }).catch(async (error) => {
     const refused = await runCli([...args, ...formats[0]], { cwd });

@@ -68,7 +68,7 @@ export async function runInFormats(args, formats, options = {}) {
   const outputs = [];
   await withHost(async (host) => {
     const first = await requestOf(calls[0], host);
-    let result;
+    let result = null;
     await withOutputs(first, async () => {
       result = await run(first, host);
     });

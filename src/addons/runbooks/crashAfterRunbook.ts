@@ -1,10 +1,12 @@
 /** Tries the next crash and the other follow-up faults at the end of a runbook. */
 
 import { asSentence } from '../../cli/causeAndFix.ts';
+import { isAllowed } from '../../domain/deployment/allowedRules.ts';
 import type { AfterRun } from '../../domain/runResult/followUp.ts';
 import { worseningText } from '../../domain/runResult/followUpText.ts';
 import type { NextCrash } from '../../domain/runResult/nextCrash.ts';
 import { recoveryMs } from '../../domain/scenario/timeSpans.ts';
+import { itemOfAssumption } from '../../domain/verdict/notChecked.ts';
 import { judgeAfterRun } from '../../experiment/followUps/afterRun.ts';
 import { sentinelFactsOf } from '../../simulation/conditions/sentinelFacts.ts';
 import { obstacleOfNextCrash } from '../../simulation/conditions/trialObstacle.ts';
@@ -17,6 +19,7 @@ import type { Simulation } from '../../simulation/run/simulation.ts';
 import { joinSentences } from '../../util/text/format.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { combineAfterRuns } from '../../verdict/followUpFailures.ts';
+import { type StateGap, stateGapOf } from './evaluation/uncertainty.ts';
 import type { DockerHost } from './host/dockerHost.ts';
 import { changesCluster } from './leftoverState.ts';
 import type { Runbook, RunbookStep } from './parser/runbook.ts';
@@ -32,8 +35,7 @@ const RESTART_WAIT_US = 30 * SECOND_US;
 export interface RunbookEnd extends AfterRun {
   /** Set if the runbook has spoilt the next failover. Sentences. */
   readonly cause?: string;
-  /** Set if a step that was not simulated may have changed the cluster. A clause. */
-  readonly stateGap?: string | undefined;
+  readonly stateGaps?: readonly StateGap[];
 }
 
 /** A restart policy would bring the master back, and hide a spoilt failover. */
@@ -60,7 +62,9 @@ function withStoppedSentinels(next: NextCrash, host: DockerHost, stage: Stage): 
   const running = sentinelFactsOf(simulation.cluster, next.masterName);
   if (running.some(({ reached, votesNeeded }) => reached >= votesNeeded)) return next;
   const reference = judgeNextCrash(withoutRestarts(stage.openHost()), null, next.masterName)?.trial;
-  return reference?.promoted ? { ...next, isSpoilt: true, harm: 'no-master', reference } : next;
+  return reference?.promoted
+    ? { ...next, isSpoilt: true, harm: 'no-master', harms: ['no-master'], reference }
+    : next;
 }
 
 function nextCrashOnHost(host: DockerHost, stage: Stage): NextCrash | undefined {
@@ -107,11 +111,14 @@ function assumptionsAtRestartOf(host: DockerHost): string[] {
 }
 
 /** The follow-up faults would pass if an edit has made a start impossible to simulate, since it is then assumed to work. */
-function startGapOf({ host, hasChangedFiles }: PlayEnd, stage: Stage): string | undefined {
+function startGapsOf({ host, hasChangedFiles }: PlayEnd, stage: Stage): StateGap[] {
   const assumptions = hasChangedFiles && host.runtime.hasContainers ? assumptionsAtRestartOf(host) : [];
-  if (assumptions.length === 0) return undefined;
+  if (assumptions.length === 0) return [];
   const usual = assumptionsAtRestartOf(stage.openHost());
-  return assumptions.find((each) => !usual.includes(each));
+  return assumptions
+    .filter((each) => !usual.includes(each))
+    .map((each) => stateGapOf(each, itemOfAssumption(each)))
+    .filter(({ id }) => !isAllowed(host.runtime.deployment, id));
 }
 
 function afterRunOn({ host, runs, hasChangedFiles }: PlayEnd, stage: Stage): AfterRun {
@@ -125,12 +132,16 @@ function afterRunOn({ host, runs, hasChangedFiles }: PlayEnd, stage: Stage): Aft
 export async function endOfRunbook(runbook: Runbook, play: RunbookPlay, stage: Stage): Promise<RunbookEnd> {
   const ends = play.ends
     .filter(({ runs }) => !endsTakenDown(runs))
-    .map((end) => ({ ...afterRunOn(end, stage), end, stateGap: end.stateGap ?? startGapOf(end, stage) }))
-    .filter((each) => each.end.stateGap === undefined || worseningText(each) !== undefined);
+    .map((end) => ({
+      ...afterRunOn(end, stage),
+      end,
+      stateGaps: [...end.stateGaps, ...startGapsOf(end, stage)],
+    }))
+    .filter((each) => each.end.stateGaps.length === 0 || worseningText(each) !== undefined);
   const worst = combineAfterRuns(ends, play.host.runtime.deployment);
   if (worst === undefined) return {};
   const { end, ...after } = worst;
-  if (after.stateGap !== undefined || !after.nextCrash!.isSpoilt) return after;
+  if (after.stateGaps.length > 0 || !after.nextCrash!.isSpoilt) return after;
 
   const reason = obstacleOfNextCrash(end.host.runtime.simulation, after.nextCrash!)?.reason;
   const step = await spoilingStepOf(runbook, play, stage);

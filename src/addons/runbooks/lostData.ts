@@ -15,8 +15,8 @@ const removesCluster = ({ isRestarted, lineResults }: StepRun): boolean =>
   );
 
 /** A document that removes the whole cluster with its volumes does not mean to keep its data. */
-const mayLoseData = ({ runs, stateGap }: PlayEnd): boolean =>
-  stateGap === undefined && runs.some(changesCluster) && !runs.some(removesCluster);
+const mayLoseData = ({ runs, stateGaps }: PlayEnd): boolean =>
+  stateGaps.length === 0 && runs.some(changesCluster) && !runs.some(removesCluster);
 
 /** A clause. Undefined if the master ends with all earlier keys. */
 export async function lostDataOf(

@@ -1,10 +1,12 @@
 /** Plays a runbook once on one deployment, and judges its steps. */
 
 import { basename, dirname, join, resolve } from 'node:path';
+import { isAllowed } from '../../domain/deployment/allowedRules.ts';
 import { isDisruption } from './evaluation/clusterContext.ts';
 import { isRepeated } from './evaluation/goals.ts';
 import { findLockedOutNodes, findLockoutStep } from './evaluation/passwordLockouts.ts';
 import { type Judgement, StepJudge, skipped } from './evaluation/stepJudge.ts';
+import { type StateGap, stateGapOf } from './evaluation/uncertainty.ts';
 import type { DockerHost } from './host/dockerHost.ts';
 import { readsArguments } from './parser/parseScript.ts';
 import type { Runbook, RunbookStep } from './parser/runbook.ts';
@@ -29,8 +31,8 @@ export interface Stage {
 export interface PlayEnd {
   readonly host: DockerHost;
   readonly runs: readonly StepRun[];
-  /** Set if the state of the cluster is unknown, as after a command that could not be followed. A clause. */
-  readonly stateGap: string | undefined;
+  /** Why the state of the cluster is unknown, without what the user allows. */
+  readonly stateGaps: readonly StateGap[];
   readonly hasChangedFiles: boolean;
 }
 
@@ -44,14 +46,16 @@ export interface RunbookPlay {
   readonly simulatedMs: number;
 }
 
-function fileGapOf(
-  { runtime, editedFiles }: DockerHost,
-  installedFile: string | undefined,
-): string | undefined {
-  if (installedFile !== undefined && !runtime.hasContainers && !runtime.data.isInDataFolder(installedFile))
-    return `sentinelsim does not know which node's file ${installedFile} is`;
-  const [file] = [...runtime.data.unknownFiles(), ...editedFiles.unknownFiles()];
-  return file && `sentinelsim does not simulate the new content of ${file}`;
+function fileGapsOf({ runtime, editedFiles }: DockerHost, installedFile: string | undefined): StateGap[] {
+  const gaps = [...runtime.data.unknownFiles(), ...editedFiles.unknownFiles()].map((file) =>
+    stateGapOf(`sentinelsim does not simulate the new content of ${file}`, file),
+  );
+  if (installedFile === undefined || runtime.hasContainers || runtime.data.isInDataFolder(installedFile))
+    return gaps;
+  return [
+    stateGapOf(`sentinelsim does not know which node's file ${installedFile} is`, installedFile),
+    ...gaps,
+  ];
 }
 
 function openJudge(runbook: Runbook, stage: Stage, assumesDisruption = false) {
@@ -74,11 +78,12 @@ function openJudge(runbook: Runbook, stage: Stage, assumesDisruption = false) {
     const entries = host.runtime.writtenEntries();
     const hasChangedFiles =
       entries.length !== firstEntries.length || entries.some((each, index) => each !== firstEntries[index]);
+    const gaps = [...judge.uncertainty.stateGaps, ...fileGapsOf(host, judge.uncertainty.installedFile)];
     const ends = [
       {
         host,
         runs,
-        stateGap: judge.uncertainty.stateGap ?? fileGapOf(host, judge.uncertainty.installedFile),
+        stateGaps: gaps.filter(({ id }) => !isAllowed(host.runtime.deployment, id)),
         hasChangedFiles,
       },
     ];

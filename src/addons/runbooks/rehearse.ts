@@ -1,6 +1,7 @@
 /** Entry point of `rehearse`: runs a runbook against a simulated deployment and evaluates each step. */
 
 import { relative, resolve } from 'node:path';
+import { uniqBy } from 'es-toolkit';
 import { dependsOnFailedLookups } from '../../domain/deployment/failedLookups.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { AfterRun } from '../../domain/runResult/followUp.ts';
@@ -186,18 +187,19 @@ export async function rehearse(
   const results = path === null ? await withOtherProjects(runbook, rehearsal, seed) : rehearsal.results;
   const { prepared, play, stage } = rehearsal.simulated ?? {};
   const deployment = prepared?.scenario.deployment;
-  const { cause, stateGap, ...afterRun } = (await rehearsal.end?.()) ?? {};
+  const { cause, stateGaps = [], ...afterRun } = (await rehearsal.end?.()) ?? {};
   const unsimulated = play?.ends.flatMap(
     ({ host }) => host.runtime.simulation.said.unsimulatedCommands ?? [],
   );
   const facts = {
-    afterRun: stateGap === undefined ? afterRun : {},
+    afterRun: stateGaps.length === 0 ? afterRun : {},
     unsimulatedCommands: [...new Set(unsimulated)],
   };
   const after = deployment ? afterText(afterRun, masterGroupsOf(deployment).length > 1) : '';
-  const gap = stateGap ?? play?.ends.find((end) => end.stateGap !== undefined)?.stateGap;
+  const gaps = uniqBy([...stateGaps, ...(play?.ends.flatMap((end) => end.stateGaps) ?? [])], ({ id }) => id);
   const evidence = prepared ? gatherEvidence('rehearse', { prepared, ...facts }) : [];
-  if (deployment && gap) evidence.unshift(...COMMAND_EVIDENCE.skippedStep.warn(deployment, gap));
+  if (deployment)
+    evidence.unshift(...gaps.map(({ reason, id }) => COMMAND_EVIDENCE.skippedStep.warn(reason, id)));
   const loss = play && (await lostDataOf(runbook, play, stage!));
   if (deployment && loss)
     evidence.unshift(...unlessAllowed(deployment, [COMMAND_EVIDENCE.lostData.warn(loss)]));
@@ -224,7 +226,7 @@ export async function rehearse(
     knownFailures: evidence.map((each) => (isNextCrashFailure(each) ? { ...each, cause } : each)),
     allow: deployment?.allow ?? [],
     afterRun,
-    after: stateGap === undefined ? after : `${after} That is without the steps that were not simulated.`,
+    after: stateGaps.length === 0 ? after : `${after} That is without the steps that were not simulated.`,
     seed,
   };
 }

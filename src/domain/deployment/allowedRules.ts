@@ -3,6 +3,7 @@
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { GUESS_ITEM } from './coverage.ts';
 import { type Deployment, isTopology, type SentinelNode } from './deployment.ts';
+import { coversId } from './ids.ts';
 
 /** A rule id listed under `allow`, with its position. */
 export interface AllowedRule {
@@ -10,12 +11,8 @@ export interface AllowedRule {
   readonly at: Position;
 }
 
-/** An id such as `follow-up-faults/partition` is narrower than its rule, which comes before the slash. */
-export const ruleOfId = (id: string): string => id.split('/')[0]!;
-
-/** A rule also allows each of its narrower ids. */
 export function isAllowed({ allow = [] }: Pick<Deployment, 'allow'>, id: string): boolean {
-  return allow.includes(id) || allow.includes(ruleOfId(id));
+  return allow.some((allowed) => coversId(allowed, id));
 }
 
 /** Allowing this rule declares a cache: no command then fails on the loss of earlier data. */

@@ -5,6 +5,8 @@ import { percentDecoded } from '../../util/text/percentDecoded.ts';
 
 /** The id with which `allow` accepts an application that cannot write. */
 export const APPLICATION_RULE = 'client-not-following';
+/** Accepts an application whose writes stop after a fault. */
+export const APPLICATION_STOPS_ID = `${APPLICATION_RULE}/writes-stop`;
 
 export interface Stated<Value> {
   readonly value: Value;

@@ -2,6 +2,7 @@
 
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addNote, type Problems } from '../../util/parsing/problems.ts';
+import { coversId, narrowId } from './ids.ts';
 
 export interface Coverage {
   readonly class: 'simulated' | 'irrelevant' | 'not-checked';
@@ -41,12 +42,20 @@ export function whyNotChecked(table: CoverageTable, name: string): string | null
 export function addNotChecked(problems: Problems, at: Position, item: string, message: string): void {
   addNote(problems, at, message, {
     notChecked: item,
-    ...(item === SCRIPT_ITEM && { code: 'script-not-simulated' }),
+    ...(isScriptItem(item) && { code: 'script-not-simulated' }),
   });
 }
 
 /** The item of a script that is simulated only in part. */
 export const SCRIPT_ITEM = 'script';
+/** The item of a step of a runbook that is skipped. */
+export const RUNBOOK_STEP_ITEM = 'runbook-step';
+
+/** `subject` is the program that is not simulated, as it may be shown, or else the part of the script. */
+export const scriptItem = (subject: string): string => narrowId(SCRIPT_ITEM, subject);
+
+export const isScriptItem = (item: string): boolean => coversId(SCRIPT_ITEM, item);
+
 export const PLACEHOLDER_ITEM = 'placeholder';
 export const ADDRESS_ITEM = 'address';
 /** The item of a guess with which the files do not work, although they do with another choice. */

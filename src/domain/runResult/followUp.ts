@@ -1,7 +1,9 @@
 /** A further fault that does clearly more harm after a run's actions than without them. */
 
+import { isSubset } from 'es-toolkit';
 import { isAllowed } from '../deployment/allowedRules.ts';
 import type { Deployment } from '../deployment/deployment.ts';
+import { harmKindsOf } from './harmKinds.ts';
 import {
   type CrashTrial,
   longestDowntimeMsOf,
@@ -24,6 +26,8 @@ export interface FollowUp {
   readonly masterName: string;
   /** The gravest respect in which `trial` is worse than `reference`. */
   readonly harm: TrialHarm;
+  /** All such respects. */
+  readonly harms: readonly TrialHarm[];
   readonly trial: CrashTrial;
   /** The same fault without the actions. */
   readonly reference: CrashTrial;
@@ -40,17 +44,40 @@ export interface AfterRun {
   readonly followUps?: readonly FollowUp[] | undefined;
 }
 
-/** The id that allows only this follow-up fault. */
-export const followUpIdOf = ({ name }: Pick<FollowUp, 'name'>): string => `${FOLLOW_UP_FAULTS}/${name}`;
+/** One for each kind of its harm. */
+export const followUpIdsOf = ({ name, harms, trial, reference }: FollowUp): string[] =>
+  harmKindsOf(harms, trial, reference).map((kind) => `${FOLLOW_UP_FAULTS}/${name}/${kind}`);
+
+/** One for each kind of its own harm. A fault that the run leaves open is no mistake. */
+export function nextCrashIdsOf(next: NextCrash): string[] {
+  const { isSpoilt, harms, trial, reference, noTrial, down, hasPartition } = next;
+  if (isSpoilt)
+    return harmKindsOf(harms!, trial!, reference!).map((kind) => `${SURVIVES_NEXT_CRASH}/${kind}`);
+  const hasOpenFault = down.length > 0 || hasPartition;
+  return noTrial === 'breaks-later' && !hasOpenFault ? [`${SURVIVES_NEXT_CRASH}/breaks-later`] : [];
+}
+
+/** The items that have an id which no earlier one has. */
+export function withNewIds<Item>(items: readonly Item[], idsOf: (item: Item) => string[]): Item[] {
+  return items.filter((item, index) => !isSubset(items.slice(0, index).flatMap(idsOf), idsOf(item)));
+}
+
+/** Keeps the harms of the other masters or runs, so that the id of the one that is told does not accept them. */
+export function withOtherHarms(told: NextCrash, others: readonly NextCrash[]): NextCrash {
+  const all = [told, ...others].flatMap(({ alsoSpoilt = [], ...own }) => [own, ...alsoSpoilt]);
+  const alsoSpoilt = withNewIds(all, nextCrashIdsOf).filter((each) => each !== all[0]);
+  return alsoSpoilt.length === 0 ? told : { ...told, alsoSpoilt };
+}
 
 /** The worst that is not allowed, or else the worst. A degraded next crash is told alone, unless it is allowed. */
 export function toldFollowUpOf(
-  { isSpoilt }: NextCrash,
+  next: NextCrash,
   followUps: readonly FollowUp[],
   deployment: Deployment,
 ): FollowUp | undefined {
-  if (isSpoilt && !isAllowed(deployment, SURVIVES_NEXT_CRASH)) return undefined;
-  return followUps.find((each) => !isAllowed(deployment, followUpIdOf(each))) ?? followUps[0];
+  const isOpen = (id: string): boolean => !isAllowed(deployment, id);
+  if (next.isSpoilt && nextCrashIdsOf(next).some(isOpen)) return undefined;
+  return followUps.find((each) => followUpIdsOf(each).some(isOpen)) ?? followUps[0];
 }
 
 const FIGURES: Partial<Record<TrialHarm, (trial: CrashTrial) => number>> = {

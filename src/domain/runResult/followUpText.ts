@@ -9,19 +9,10 @@ import {
   pluralize,
 } from '../../util/text/format.ts';
 import { type AfterRun, type FollowUp, notStartedOf } from './followUp.ts';
-import { hasResumed, missingKeysOf, type TrialHarm } from './nextCrash.ts';
+import { HARM_TEXTS } from './harmKinds.ts';
+import { hasResumed, missingKeysOf } from './nextCrash.ts';
 import { crashSentencesOf, obstacleText, spoiltText } from './nextCrashText.ts';
 import { mostHarmedClientOf } from './trialHarm.ts';
-
-const HARM_TEXTS: Readonly<Record<TrialHarm, string>> = {
-  'lost-keys': 'lose keys',
-  'writes-stop': 'stop writes',
-  'no-master': 'end without a single master',
-  'lost-writes': 'lose more writes',
-  'out-of-sync': 'leave a node out of sync',
-  downtime: 'stop writes for much longer',
-  'false-failover': 'cause a false failover',
-};
 
 /** A clause for a headline. */
 export function followUpHarmText(followUp: FollowUp): string {

@@ -1,6 +1,6 @@
 /** What one more crash of the master would cost after a run. */
 
-/** The built-in check that `--require "survives the next crash"` stands for, and the id that allows its warning. */
+/** The built-in check that `--require "survives the next crash"` stands for, and the rule of its warning. */
 export const SURVIVES_NEXT_CRASH = 'survives-next-crash';
 
 export interface CrashedClient {
@@ -93,6 +93,10 @@ export interface NextCrash {
   readonly noTrial?: NoTrialReason;
   /** Set if `isSpoilt`: the gravest respect in which the crash is worse. */
   readonly harm?: TrialHarm;
+  /** Set if `isSpoilt`: all such respects. */
+  readonly harms?: readonly TrialHarm[];
+  /** The degraded crashes of other masters or runs, if they have another kind of harm. */
+  readonly alsoSpoilt?: readonly NextCrash[];
   /** Set if `isSpoilt`: the same crash of the untouched deployment, with only the faults that the run left open. */
   readonly reference?: CrashTrial;
   /** Set if this master's failover is only slower, and `survives` is false because of that other master. */

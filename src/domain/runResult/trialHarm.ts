@@ -1,6 +1,6 @@
 /** Decides whether a fault does clearly more harm in one state of a cluster than in another. */
 
-import { type CrashedClient, type CrashTrial, TRIAL_HARMS, type TrialHarm } from './nextCrash.ts';
+import { type CrashedClient, type CrashTrial, hasResumed, TRIAL_HARMS, type TrialHarm } from './nextCrash.ts';
 
 /** By how much two trials of one state can differ. */
 export interface Margins {
@@ -47,12 +47,8 @@ const lacksMaster = (trial: CrashTrial, reference: CrashTrial): boolean =>
 export const failsToRecover = (trial: CrashTrial, reference: CrashTrial): boolean =>
   stopsWrites(trial, reference) || lacksMaster(trial, reference);
 
-/** The gravest respect in which `trial` is clearly worse than `reference`. Undefined if there is none. */
-export function trialHarmOf(
-  trial: CrashTrial,
-  reference: CrashTrial,
-  margins: Margins,
-): TrialHarm | undefined {
+/** The respects in which `trial` is clearly worse than `reference`, the gravest first. */
+export function trialHarmsOf(trial: CrashTrial, reference: CrashTrial, margins: Margins): TrialHarm[] {
   // Without a single master, the reference has not shown what it would lose.
   const usualLoss = reference.lostWrites ?? Infinity;
   const isComparable = reference.lostWrites !== null;
@@ -63,10 +59,10 @@ export function trialHarmOf(
     'no-master': lacksMaster(trial, reference),
     'lost-writes': (trial.lostWrites ?? 0) > LOSS_FACTOR * usualLoss + margins.lostWrites,
     'out-of-sync': isComparable && (trial.outOfSync?.length ?? 0) > (reference.outOfSync?.length ?? 0),
-    downtime: harmedClientsOf(trial, reference, marginMs).length > 0,
+    downtime: harmedClientsOf(trial, reference, marginMs).some(hasResumed),
     'false-failover': trial.isFalseFailover === true && reference.isFalseFailover !== true,
   };
-  return TRIAL_HARMS.find((harm) => isWorse[harm]);
+  return TRIAL_HARMS.filter((harm) => isWorse[harm]);
 }
 
 const OUTAGES: readonly TrialHarm[] = ['writes-stop', 'no-master', 'downtime'];
@@ -80,7 +76,7 @@ export function isCoveredBy(harm: TrialHarm, known: TrialHarm): boolean {
 /** If each is worse in some respect, the graver one decides. */
 export function isWorseTrial(trial: CrashTrial, other: CrashTrial, margins: Margins): boolean {
   const rankOf = (harm: TrialHarm | undefined): number => (harm ? TRIAL_HARMS.indexOf(harm) : Infinity);
-  return rankOf(trialHarmOf(trial, other, margins)) < rankOf(trialHarmOf(other, trial, margins));
+  return rankOf(trialHarmsOf(trial, other, margins)[0]) < rankOf(trialHarmsOf(other, trial, margins)[0]);
 }
 
 /** False if no reference could be clearly better, so that none needs to be simulated. */
@@ -94,7 +90,7 @@ export function mayBeWorse(trial: CrashTrial, margins: Margins): boolean {
     outOfSync: undefined,
     isFalseFailover: undefined,
   };
-  return trialHarmOf(trial, harmless, margins) !== undefined;
+  return trialHarmsOf(trial, harmless, margins).length > 0;
 }
 
 /** The client with the longest downtime in the trial, among those that are worse off than in a reference. */

@@ -2,6 +2,7 @@
 
 import { isAllowed } from '../deployment/allowedRules.ts';
 import type { Deployment } from '../deployment/deployment.ts';
+import { narrowId } from '../deployment/ids.ts';
 import type { KnownFailure, Verdict } from './verdict.ts';
 
 /** The ids for reasons that are no rule of `check`, and have no module of their own. */
@@ -20,12 +21,6 @@ export const RUN_RULES = {
   worseVariant: 'worse-variant',
   wrongCommand: 'wrong-command',
 } as const;
-
-/** The result needs no quotes in a shell, a YAML list or a comment. */
-export function narrowId(rule: string, subject: string): string {
-  const words = subject.toLowerCase().match(/[a-z\d]+/g) ?? [];
-  return `${rule}/${words.join('-')}`;
-}
 
 export const idOfFailedCheck = (name: string): string => narrowId(RUN_RULES.testFails, name);
 

@@ -8,7 +8,13 @@ import { capitalizeWord, withoutFullStop } from '../../util/text/format.ts';
 import { uncheckedOptionsOf } from '../clients/uncheckedOptions.ts';
 import { allowsNotChecked, notCheckedId } from '../deployment/allowedRules.ts';
 import { uncheckedDirectivesOf } from '../deployment/config/uncheckedDirectives.ts';
-import { GUESS_ITEM, PLACEHOLDER_ITEM, SCRIPT_ITEM, SETUP_FILE_ITEM } from '../deployment/coverage.ts';
+import {
+  GUESS_ITEM,
+  isScriptItem,
+  PLACEHOLDER_ITEM,
+  SCRIPT_ITEM,
+  SETUP_FILE_ITEM,
+} from '../deployment/coverage.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import { LOGIN_ITEM } from '../liveState/snapshot.ts';
 import type { ClientPlan, Scenario } from '../scenario/scenario.ts';
@@ -76,7 +82,7 @@ export function notCheckedText({ at, message }: Pick<Diagnostic, 'at' | 'message
 /** What only a run can show to be unchecked. Empty if the user allows the item. */
 export function notCheckedInRun(deployment: Deployment, item: string, text: string): KnownFailure[] {
   if (allowsNotChecked(deployment, item)) return [];
-  const code = item === SCRIPT_ITEM ? UNSIMULATED_SCRIPT : item;
+  const code = isScriptItem(item) ? UNSIMULATED_SCRIPT : item;
   return [{ source: 'run', code, text: `Not checked: ${text}.`, allow: notCheckedId(item) }];
 }
 
@@ -111,7 +117,7 @@ function failuresOfNote(
       ...(item === SETUP_FILE_ITEM && { isUnreadFile: true as const }),
       ...refutationBy(note),
     };
-    return item === SCRIPT_ITEM
+    return isScriptItem(item)
       ? [{ source: 'run', code: UNSIMULATED_SCRIPT, ...details }]
       : [{ source: 'input', code: notCheckedId(item), ...details }];
   }
@@ -125,6 +131,13 @@ function failuresOfNote(
   return [{ source: 'input', code: rule, text: notCheckedText(note), at, allow: rule }];
 }
 
+/** An assumption of a run is stored as a text, which ends with its id. */
+export const withIdOfItem = (assumption: string, item: string): string =>
+  `${assumption} (${notCheckedId(item)})`;
+
+export const itemOfAssumption = (text: string): string =>
+  /\([\w-]+\/([\w/-]+)\)$/.exec(text)?.[1] ?? SCRIPT_ITEM;
+
 /** `scriptAssumptions` are what runs assumed about scripts that they could not simulate. */
 export function notCheckedOf(
   deployment: Deployment,
@@ -132,7 +145,9 @@ export function notCheckedOf(
 ): KnownFailure[] {
   return [
     ...loadNotesOf(deployment).flatMap((note) => failuresOfNote(note, deployment)),
-    ...[...new Set(scriptAssumptions)].flatMap((text) => notCheckedInRun(deployment, SCRIPT_ITEM, text)),
+    ...[...new Set(scriptAssumptions)].flatMap((text) =>
+      notCheckedInRun(deployment, itemOfAssumption(text), text),
+    ),
   ];
 }
 

@@ -112,7 +112,7 @@ function followUpsOfGroup(run: EndedRun, next: NextCrash, { name }: MasterGroup)
   const { prepared } = changed;
   const reference = () => referenceRunOf(prepared, kept, run.simulate);
   const known =
-    next.isSpoilt && next.masterName === name ? [{ name: NEXT_CRASH.name, harm: next.harm! }] : [];
+    next.isSpoilt && next.masterName === name ? [{ name: NEXT_CRASH.name, harms: next.harms! }] : [];
   // If the next crash stops all writes, a fault that ends in a crash can show no more.
   const isStopped = known.length > 0 && !next.trial!.clients.some(hasResumed);
   const rows = rowsOf(run).filter((row) => !(isStopped && endsInCrash(row)));
@@ -147,7 +147,9 @@ export function isFollowUpWorse(
   const ended = changed.prepared;
   const rows = rowsOf({ simulation: () => changed, simulate }).filter((row) => row.name === name);
   const reference = () => referenceRunOf(ended, kept, simulate);
-  return worseFollowUpsOf({ changed, reference, masterName }, rows).next().value?.harm === harm;
+  return (
+    worseFollowUpsOf({ changed, reference, masterName }, rows).next().value?.harms.includes(harm) === true
+  );
 }
 
 const knownResultsOf = memoize((_: PreparedRun) => new Map<number, AfterRun>());

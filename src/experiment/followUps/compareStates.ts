@@ -9,7 +9,7 @@ import {
   isWorseTrial,
   type Margins,
   mayBeWorse,
-  trialHarmOf,
+  trialHarmsOf,
 } from '../../domain/runResult/trialHarm.ts';
 import { trialPlanOf } from '../../simulation/run/faultTrial.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
@@ -26,7 +26,7 @@ export interface ComparedStates {
   readonly reference: () => TrialSimulation;
   readonly masterName: string;
   /** The follow-ups that are already known to be worse. */
-  readonly known?: readonly Pick<FollowUp, 'name' | 'harm'>[];
+  readonly known?: readonly Pick<FollowUp, 'name' | 'harms'>[];
 }
 
 /** A second trial meets the timers of the nodes in other phases, and draws other random numbers. */
@@ -75,15 +75,16 @@ function compareNow(
     if (reference === undefined) return [];
     // An action that makes a failover possible is no mistake, although a failover loses writes.
     const isNewFailover = !isCost && keepsMaster(reference) && !keepsMaster(trial);
-    const harm = trialHarmOf(
+    const harms = trialHarmsOf(
       trial,
       reference,
       isNewFailover ? { ...margins, lostWrites: Infinity } : margins,
     );
+    const [harm] = harms;
     if (harm === undefined) return [];
     // Writes that go on only to be lost are no advantage of the reference.
     if (isCost && harm === 'downtime' && isWorseTrial(reference, trial, margins)) return [];
-    return { name: row.name, text: row.describe(trial.master), masterName, harm, trial, reference };
+    return { name: row.name, text: row.describe(trial.master), masterName, harm, harms, trial, reference };
   });
 }
 
@@ -117,10 +118,13 @@ export function* worseFollowUpsOf(
   const confirmed = [...(states.known ?? [])];
   for (const suspect of worstFollowUpsFirst(suspects)) {
     const row = rows.find(({ name }) => name === suspect.name)!;
-    if (confirmed.some(({ name, harm }) => row.contains?.includes(name) && isCoveredBy(suspect.harm, harm)))
-      continue;
-    if (compare([row]).length === 0) continue;
-    confirmed.push(suspect);
-    yield suspect;
+    const told = confirmed.flatMap(({ name, harms }) => (row.contains?.includes(name) ? harms : []));
+    const untold = suspect.harms.filter((harm) => !told.some((known) => isCoveredBy(harm, known)));
+    const [again] = untold.length === 0 ? [] : compare([row]);
+    const harms = untold.filter((harm) => again && (harm === suspect.harm || again.harms.includes(harm)));
+    if (harms.length === 0) continue;
+    const followUp = { ...suspect, harm: harms[0]!, harms };
+    confirmed.push(followUp);
+    yield followUp;
   }
 }

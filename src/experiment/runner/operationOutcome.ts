@@ -29,6 +29,10 @@ import { isSteady } from './steadyState.ts';
 
 export interface OperationFailure {
   readonly outcome: BadOutcome;
+  /** Tells a cluster that cannot fail over from one whose writes have stopped. */
+  readonly harm: BadOutcome | 'no-failover';
+  /** After a loss of data: what else is wrong at the end of the same run. */
+  readonly further?: OperationFailure;
   /** A clause that can precede "after a restart". */
   readonly text: string;
   /** The state at the end, as a clause. */
@@ -114,6 +118,7 @@ export function judgeOperation(
   experiment: Experiment,
   entry: TimelineEntry,
   afterwards?: OperatorStep,
+  findsAllHarms = false,
 ): OperationOutcome {
   const { simulation } = experiment;
   const { cluster, seed } = simulation;
@@ -130,6 +135,7 @@ export function judgeOperation(
     return {
       isServing: isServing(cluster),
       outcome,
+      harm: outcome,
       check,
       text,
       state,
@@ -137,32 +143,32 @@ export function judgeOperation(
     };
   };
   const keepers = run.clients.filter((_, index) => mustKeepData(scenario.clients[index]!, scenario, entry));
-  if (hasLostEarlierWrites(keepers, entry.atUs / 1000))
-    return fail(
-      'data-lost',
-      'keeps-data',
-      'persisted data is lost',
-      'the master lacks keys that were written before',
-    );
-  if (!isWorking(simulation)) {
-    const state =
-      describeUnhealthyState({ ...clusterStateOf(cluster), events: run.events }, scenario.deployment) ??
-      'the nodes look healthy, but the client cannot write';
-    if (!isWritable(cluster)) return fail('writes-stop', 'writes-go-on', 'writes do not resume', state);
-    return hasExtraMaster(run, scenario.deployment)
-      ? fail('two-masters', 'comes-back', 'two masters remain', state)
-      : fail('never-in-sync', 'comes-back', 'not all nodes rejoin', state);
-  }
-  const downtimeMs = writeDowntimeOf(run)?.ms ?? 0;
-  for (const [index, group] of groups.entries()) {
-    const mustPromote = next === undefined && membershipOf(simulation, group) !== before[index];
-    const spoilt = spoiltLossOf(simulation, { start, group, next, mustPromote });
-    if (spoilt === undefined) continue;
-    const text = next || spoilt.trial.promoted ? 'the next failover fails' : 'no failover is possible';
-    const state = mustPromote
-      ? 'the Sentinels no longer know the same peers and replicas'
-      : `writes stop once the master${spoilt.loss === 'process' ? ' crashes' : "'s host is lost"}`;
-    return fail('writes-stop', 'writes-go-on', text, state);
-  }
-  return { downtimeMs };
+  const judgeEnd = (): OperationOutcome => {
+    if (!isWorking(simulation)) {
+      const state =
+        describeUnhealthyState({ ...clusterStateOf(cluster), events: run.events }, scenario.deployment) ??
+        'the nodes look healthy, but the client cannot write';
+      if (!isWritable(cluster)) return fail('writes-stop', 'writes-go-on', 'writes do not resume', state);
+      return hasExtraMaster(run, scenario.deployment)
+        ? fail('two-masters', 'comes-back', 'two masters remain', state)
+        : fail('never-in-sync', 'comes-back', 'not all nodes rejoin', state);
+    }
+    const downtimeMs = writeDowntimeOf(run)?.ms ?? 0;
+    for (const [index, group] of groups.entries()) {
+      const mustPromote = next === undefined && membershipOf(simulation, group) !== before[index];
+      const spoilt = spoiltLossOf(simulation, { start, group, next, mustPromote });
+      if (spoilt === undefined) continue;
+      const text = next || spoilt.trial.promoted ? 'the next failover fails' : 'no failover is possible';
+      const state = mustPromote
+        ? 'the Sentinels no longer know the same peers and replicas'
+        : `writes stop once the master${spoilt.loss === 'process' ? ' crashes' : "'s host is lost"}`;
+      return { ...fail('writes-stop', 'writes-go-on', text, state), harm: 'no-failover' };
+    }
+    return { downtimeMs };
+  };
+  if (!hasLostEarlierWrites(keepers, entry.atUs / 1000)) return judgeEnd();
+  const state = 'the master lacks keys that were written before';
+  const loss = fail('data-lost', 'keeps-data', 'persisted data is lost', state);
+  const further = findsAllHarms ? judgeEnd() : undefined;
+  return further && 'harm' in further ? { ...loss, further } : loss;
 }

@@ -1,5 +1,6 @@
 /** Runs the routine operations, before and after a healed failover, and judges whether the cluster comes back. */
 
+import { union } from 'es-toolkit';
 import { isAllowed } from '../../domain/deployment/allowedRules.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { nodeIn } from '../../domain/deployment/deployment.ts';
@@ -44,9 +45,12 @@ export interface OperationResult extends OperationCase {
   runs: number;
   /** The longest of the runs that came back. */
   downtimeMs: number;
+  /** The first that the user does not allow, or else the first. One that stops writes comes before any other. */
   failure: OperationFailure | null;
-  /** True if the user accepts a failure of this operation. */
-  readonly isAllowed: boolean;
+  /** The ids of its harms that the user does not allow. */
+  openIds: readonly string[];
+  /** True if it fails only in ways that the user accepts. */
+  isAllowed: boolean;
 }
 
 export interface OperationResults {
@@ -99,8 +103,15 @@ function isRoutineOf(name: RoutineName, deployment: Deployment): boolean {
   return platform !== 'hosts' && sentinels.length > 0 && !sentinels.some(({ name }) => sharesPod(name));
 }
 
-export const allowIdOfOperation = ({ operation }: OperationCase): string =>
-  `${SURVIVES_RESTARTS}/${operation}`;
+function addFailure(result: OperationResult, failure: OperationFailure, deployment: Deployment): void {
+  const id = `${SURVIVES_RESTARTS}/${result.operation}/${failure.harm}`;
+  const isOpen = !isAllowed(deployment, id);
+  const isGraver = result.failure?.isServing === true && !failure.isServing && isOpen;
+  if (result.failure === null || (isOpen && result.isAllowed) || isGraver) result.failure = failure;
+  if (isOpen) result.openIds = union(result.openIds, [id]);
+  result.isAllowed = result.openIds.length === 0;
+  if (failure.further !== undefined) addFailure(result, failure.further, deployment);
+}
 
 export function operationCasesOf(deployment: Deployment): OperationCase[] {
   const names = ROUTINE_NAMES.filter((name) => isRoutineOf(name, deployment));
@@ -219,7 +230,8 @@ export function runOperations(
       runs: 0,
       downtimeMs: 0,
       failure: null,
-      isAllowed: isAllowed(deployment, allowIdOfOperation(each)),
+      openIds: [],
+      isAllowed: false,
     }),
   );
   const failovers = cases.some(({ isAfterFailover }) => isAfterFailover)
@@ -229,7 +241,10 @@ export function runOperations(
   if (deployment.isSnapshot && options.cases === undefined)
     return { results, failovers, scriptAssumptions: [] };
   const assumptions = new Set<string>();
+  // Another order of the starts may do another harm, which the id of the first must not accept.
+  const findsAllHarms = options.cases === undefined && !stopsAtFirstFailure;
   const isOpen = (result: OperationResult) =>
+    findsAllHarms ||
     (stopsAtFirstFailure ? results : [result]).every(
       ({ failure }) => failure === null || (options.acceptsUnhealthy && failure.isServing),
     );
@@ -261,10 +276,10 @@ export function runOperations(
           atUs: simulation.nowUs + 1 + index * TRY_OFFSET_US,
           verb: { do: isOperation(result.operation) ? result.operation : ('recreate' as const), target },
         };
-        const outcome = judgeOperation(experiment, entry, options.afterwards);
+        const outcome = judgeOperation(experiment, entry, options.afterwards, findsAllHarms);
         result.runs++;
         if ('downtimeMs' in outcome) result.downtimeMs = Math.max(result.downtimeMs, outcome.downtimeMs);
-        else result.failure = outcome;
+        else addFailure(result, outcome, deployment);
         options.inspect?.(experiment, outcome);
         for (const text of scriptAssumptionsOf(simulation.cluster.world)) assumptions.add(text);
         rewind();

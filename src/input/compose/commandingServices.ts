@@ -3,7 +3,7 @@
 import { posix } from 'node:path';
 import { uniqBy } from 'es-toolkit';
 import { changedSettings } from '../../domain/deployment/config/configChanges.ts';
-import { addNotChecked, SCRIPT_ITEM } from '../../domain/deployment/coverage.ts';
+import { addNotChecked, scriptItem } from '../../domain/deployment/coverage.ts';
 import type { Container } from '../../platforms/containers/container.ts';
 import { listNames, unlessFileError } from '../../platforms/containers/containerFiles.ts';
 import { copiedLayer } from '../../platforms/containers/images/imageLayer.ts';
@@ -66,14 +66,14 @@ function scriptsOf(original: Container): string[] {
 /** The first start follows a loop beside a server only briefly, and a run has it only after a restart. */
 export function reportCommandingLoop(container: Container, at: Position, problems: Problems): void {
   if (scriptsOf(container).some((text) => keepsChangingRedis(text)))
-    addNotChecked(problems, at, SCRIPT_ITEM, `a loop of the start script ${SENDS_COMMANDS}`);
+    addNotChecked(problems, at, scriptItem('loop'), `a loop of the start script ${SENDS_COMMANDS}`);
 }
 
 /** A sidecar's script is simulated, but a run may end before it wakes up. */
 export function reportRareSidecar(container: Container, at: Position, problems: Problems): void {
   const text = scriptsOf(container).join('\n');
   if (sleepsLong(text, container.call.environment) && mayChangeRedis(text))
-    addNotChecked(problems, at, SCRIPT_ITEM, `after a long pause, a sidecar ${SENDS_COMMANDS}`);
+    addNotChecked(problems, at, scriptItem('sidecar'), `after a long pause, a sidecar ${SENDS_COMMANDS}`);
 }
 
 const AOF_EDIT =
@@ -85,7 +85,7 @@ export function reportAofEdit(container: Container, at: Position, problems: Prob
     addNotChecked(
       problems,
       at,
-      SCRIPT_ITEM,
+      scriptItem('aof'),
       'a script may delete files of the AOF, and so the persisted data',
     );
 }

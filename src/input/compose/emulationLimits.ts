@@ -1,15 +1,18 @@
 /** Recognises the failures of a container's start that come from the emulation, not from the user's files. */
 
 import { posix } from 'node:path';
-import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import { uniq } from 'es-toolkit';
+import { addNotChecked, scriptItem } from '../../domain/deployment/coverage.ts';
 import { shownOutput, withOutput } from '../../domain/shown/shownOutput.ts';
 import { programText } from '../../domain/shown/shownPrograms.ts';
 import {
   type Container,
   IMAGE_LIMIT,
+  type SkippedCall,
   type StartedServer,
   type StartFailure,
   type StartResult,
+  subjectOfCall,
 } from '../../platforms/containers/container.ts';
 import { readFile, unlessFileError } from '../../platforms/containers/containerFiles.ts';
 import { BUILD_LIMIT_PATH } from '../../platforms/containers/shell/common/refusals.ts';
@@ -72,14 +75,14 @@ const CONFIG_TOOL =
   /(?:^|[;&|(`]|\b(?:then|do))[ \t]*(perl|python[\d.]*|ruby|node|php|confd|gomplate|dockerize|consul-template|j2)[ \t]|(?:\$\(|`)[ \t]*(curl|wget|openssl)[ \t]/gm;
 
 /** A program of the start scripts that may change the server's configuration, but did not run. */
-function findSkippedTool(source: ServiceImage, { files }: StartedServer): string | null {
+function findSkippedTools(source: ServiceImage, { files }: StartedServer): string[] {
   const scripts = [...files.read].flatMap((file) => {
     const opened = file.endsWith('.conf') ? null : readText(file);
     return opened !== null && 'text' in opened ? [opened.text.replace(/^\s*#.*/gm, '')] : [];
   });
   const text = [...serviceArgs(source.service), ...scripts].join('\n');
   const tools = [...text.matchAll(CONFIG_TOOL)].map(([, tool, fetcher]) => tool ?? fetcher!);
-  return tools.find((tool) => mayHaveProgram(source, tool)) ?? null;
+  return tools.filter((tool) => mayHaveProgram(source, tool));
 }
 
 /**
@@ -92,30 +95,32 @@ export function withSkippedTool(
   { skipped = [] }: StartResult,
   at: Position,
 ): readonly Diagnostic[] {
-  const tool =
-    findSkippedTool(source, source.server) ??
-    skipped.find(
-      ({ program, isInstalled }) => isInstalled || (program !== undefined && mayHaveProgram(source, program)),
-    )?.program;
-  const reasons = [
-    ...(tool === undefined
-      ? []
-      : [`its start command calls ${programText(tool)}, which the simulated shell does not have`]),
-    ...skipped.flatMap(({ option, reason }) => (option === undefined ? [] : reason)),
-    ...unlessFileError(() => [`in its build, ${readFile(source.server.files, BUILD_LIMIT_PATH).text}`], []),
+  const missing = skipped.flatMap(({ program, isInstalled }) =>
+    program !== undefined && (isInstalled || mayHaveProgram(source, program)) ? program : [],
+  );
+  const gaps: SkippedCall[] = [
+    ...uniq([...findSkippedTools(source, source.server), ...missing]).map((program) => ({
+      program,
+      reason: `its start command calls ${programText(program)}, which the simulated shell does not have`,
+    })),
+    ...skipped.filter(({ option }) => option !== undefined),
+    ...unlessFileError(
+      () => [{ reason: `in its build, ${readFile(source.server.files, BUILD_LIMIT_PATH).text}` }],
+      [],
+    ),
   ];
-  if (reasons.length === 0) return diagnostics;
+  if (gaps.length === 0) return diagnostics;
   const { name } = source.service;
   const problems = diagnostics.filter(({ severity }) => severity !== 'error');
   if (problems.length < diagnostics.length)
-    addLimit(problems, at, name, reasons[0]!, { hint: overrideHint(name) });
+    addLimit(problems, at, name, gaps[0]!.reason, { hint: overrideHint(name) });
   else
-    for (const reason of reasons)
+    for (const gap of gaps)
       addNotChecked(
         problems,
         at,
-        'script',
-        `the configuration of ${name} may differ from the real one: ${reason}`,
+        scriptItem(subjectOfCall(gap) ?? `build of ${name}`),
+        `the configuration of ${name} may differ from the real one: ${gap.reason}`,
       );
   return problems;
 }

@@ -1,8 +1,9 @@
 /** Reports the commands of a start script whose effect a simulation does not have. */
 
 import { changedSettings } from '../../domain/deployment/config/configChanges.ts';
-import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import { addNotChecked, scriptItem } from '../../domain/deployment/coverage.ts';
 import type { StartResult } from '../../platforms/containers/container.ts';
+import { subjectOfCall } from '../../platforms/containers/container.ts';
 import { addNote, addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { COPY_HINT } from '../waysOut.ts';
 import type { ContainerCandidate } from './candidateContainers.ts';
@@ -16,7 +17,8 @@ export function reportSentSettings(
   const at = (service.command ?? service.entrypoint)?.at ?? service.at;
   const hint = `put the settings in the config files; or ${COPY_HINT}`;
   const warn = (text: string) => addWarning(problems, at, text, { hint });
-  for (const { reason, query, option } of skipped) {
+  for (const call of skipped) {
+    const { reason, query, option } = call;
     if (query === 'minor')
       addNote(problems, at, `the start script of ${service.name} is simulated in part: ${reason}`);
     else if (
@@ -26,7 +28,7 @@ export function reportSentSettings(
       addNotChecked(
         problems,
         at,
-        'script',
+        scriptItem(subjectOfCall(call) ?? `start of ${service.name}`),
         `the real cluster may differ after the start of ${service.name}: ${reason}`,
       );
   }

@@ -19,7 +19,13 @@ import type { KubernetesObject, Manifests } from './objects.ts';
 import type { PlannedContainer } from './podContainers.ts';
 import type { PlannedPod } from './pods.ts';
 import { serverResourcesOf } from './serverResources.ts';
-import { limitsOf, reportFailedStart, reportMissingConfig, reportUnknownServer } from './startFailures.ts';
+import {
+  limitsOf,
+  reportFailedStart,
+  reportMissingConfig,
+  reportUnknownServer,
+  type ScriptLimit,
+} from './startFailures.ts';
 
 export interface SimulatedContainer extends PlannedContainer {
   readonly role: ContainerRole;
@@ -39,7 +45,7 @@ export interface StartedPod {
   readonly volumes: NonNullable<StartResult['volumes']>;
   readonly problems: Problems;
   /** What its scripts need and the emulation lacks. */
-  readonly limits: Problems;
+  readonly limits: readonly ScriptLimit[];
 }
 
 const DEFAULT_GRACE_SEC = 30;
@@ -132,7 +138,7 @@ function readPod(
   const problems = containers.flatMap((container) => container.problems);
   for (const container of containers)
     if (container.role === 'unknown-server') reportUnknownServer(container, problems);
-  const limits: Problems = [];
+  const limits: ScriptLimit[] = [];
   const skipped = new Set<SimulatedContainer>();
   const found: (Omit<StartedNode, 'draft'> & { readonly node: UnnamedNode })[] = [];
   // The first failure of the pod's definition or of an init container explains those after it.

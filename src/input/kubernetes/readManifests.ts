@@ -1,9 +1,11 @@
 /** Reads Kubernetes manifests: finds the workloads that run Redis, starts their pods, and returns the nodes. */
 
+import { uniqBy } from 'es-toolkit';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PodAddressing } from '../../platforms/containers/podNetwork.ts';
+import { lineText } from '../../util/parsing/diagnostic.ts';
 import {
   addError,
   addNote,
@@ -15,7 +17,6 @@ import {
   throwIfErrors,
   toInputError,
   UNSUPPORTED_RULE,
-  uniqueDiagnostics,
 } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import { readApplications } from './applications.ts';
@@ -100,7 +101,10 @@ export function readObjects(path: string, manifests: Manifests): DeploymentDraft
  * replicas, and one master for each monitored name; otherwise the missing program is the only thing that can be said.
  */
 function withLimits({ draft, pods }: Started, causes: Problems): DeploymentDraft {
-  const limits = uniqueDiagnostics(pods.flatMap((pod) => pod.limits));
+  const limits = uniqBy(
+    pods.flatMap((pod) => pod.limits),
+    ({ at, message }) => `${lineText(at)} ${message}`,
+  );
   if (limits.length === 0) return draft;
   const masters = draft.redis.filter(({ node }) => node.config.replicaof === null);
   const names = new Set(draft.sentinels.flatMap(({ node }) => node.config.masters.map(({ name }) => name)));
@@ -109,10 +113,10 @@ function withLimits({ draft, pods }: Started, causes: Problems): DeploymentDraft
     !draft.unknownNames?.size &&
     masters.length === names.size &&
     draft.redis.length > masters.length;
-  if (!isSound) throw toInputError([...limits, ...causes]);
+  if (!isSound) throw toInputError([...uniqBy(limits, ({ at }) => lineText(at)), ...causes]);
   const problems = [...draft.problems];
-  for (const { at, message } of limits)
-    addNotChecked(problems, at, 'script', `${message}. The first start went on without it`);
+  for (const { at, item, message } of limits)
+    addNotChecked(problems, at, item, `${message}. The first start went on without it`);
   return { ...draft, problems };
 }
 

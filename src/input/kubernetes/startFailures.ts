@@ -1,6 +1,7 @@
 /** Diagnostics that explain why a container of a pod starts no server. */
 
 import { posix } from 'node:path';
+import { scriptItem } from '../../domain/deployment/coverage.ts';
 import { shownOutput, withOutput } from '../../domain/shown/shownOutput.ts';
 import { isFileName, programText, shownProgram } from '../../domain/shown/shownPrograms.ts';
 import type {
@@ -9,10 +10,12 @@ import type {
   StartFailure,
   StartResult,
 } from '../../platforms/containers/container.ts';
+import { subjectOfCall } from '../../platforms/containers/container.ts';
 import { entryOf } from '../../platforms/containers/containerFiles.ts';
 import type { PodAddressing } from '../../platforms/containers/podNetwork.ts';
 import { NO_BASH } from '../../platforms/containers/programs.ts';
 import { startedConfigOf } from '../../platforms/containers/startedConfig.ts';
+import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { addError, addLimit, type Problems } from '../../util/parsing/problems.ts';
 import { OMITTED } from '../../util/text/shownWords.ts';
 import { baseImageMayHave } from '../compose/imageContents.ts';
@@ -107,8 +110,11 @@ const FIXES: readonly (readonly [RegExp, string])[] = [
   [new RegExp(NO_BASH), 'use sh, or an image that is not Alpine'],
 ];
 
+/** `item` names it if the script's result is used all the same. */
+export type ScriptLimit = Diagnostic & { readonly item: string };
+
 /** The limits of the emulation that a container's script met. A program that its image lacks is none. */
-export function limitsOf(container: PlannedContainer, { failure, skipped = [] }: StartResult): Problems {
+export function limitsOf(container: PlannedContainer, { failure, skipped = [] }: StartResult): ScriptLimit[] {
   const { image, commandAt } = container;
   const calls =
     failure?.why === 'other-program'
@@ -119,15 +125,17 @@ export function limitsOf(container: PlannedContainer, { failure, skipped = [] }:
           },
         ]
       : skipped.filter(({ query }) => query !== 'minor');
-  const limits: Problems = [];
-  for (const { reason, program } of calls) {
+  return calls.flatMap((call) => {
+    const { reason, program } = call;
+    const limits: Problems = [];
     const mayExist =
       program === undefined ||
       baseImageMayHave(image, posix.basename(program)) ||
       /\b(?:apt-get|apt|apk) /.test(container.definition.command.join(' '));
     if (mayExist) addLimit(limits, commandAt, subjectOf(container), reason, { hint: COPY_HINT });
-  }
-  return limits.slice(0, 1);
+    const item = scriptItem(subjectOfCall(call) ?? `start of ${container.definition.name}`);
+    return limits.map((limit) => ({ ...limit, item }));
+  });
 }
 
 function reportExit(

@@ -3,6 +3,7 @@
 import type { AnyConfig } from '../../domain/deployment/config/configChanges.ts';
 import type { VolumeMount } from '../../domain/deployment/platforms/containerSetup.ts';
 import type { ServerVersion } from '../../domain/deployment/versions/serverVersion.ts';
+import { shownProgram } from '../../domain/shown/shownPrograms.ts';
 import type { ContainerFiles, FileLayer } from './containerFiles.ts';
 import type { BuildStep } from './images/image.ts';
 import type { PodAddressing } from './podNetwork.ts';
@@ -230,4 +231,9 @@ export interface SkippedCall {
   readonly isInstalled?: true;
   /** Set for a query: `minor` if the configuration cannot depend on it. */
   readonly query?: 'minor' | 'major';
+}
+
+/** What names a call in its id, as it may be shown. */
+export function subjectOfCall({ program, option }: Omit<SkippedCall, 'reason'>): string | undefined {
+  return program === undefined ? option : shownProgram(program, 'unknown program');
 }

@@ -7,6 +7,7 @@
 import type { Reply } from '../../../models/commands.ts';
 import type { Transport } from '../../../models/process.ts';
 import type { ContainerDefinition } from '../../domain/deployment/platforms/containerSetup.ts';
+import type { ScriptGap } from '../../simulation/run/scriptAssumptions.ts';
 import type { FileEntry } from './containerFiles.ts';
 
 /** A command to run in a container: its main command, a hook or a probe. `POD_ADDRESS` is already replaced. */
@@ -87,11 +88,11 @@ export type ScriptRequest =
       readonly timeoutUs: number | null;
     }
   /** `done`. The script goes on without something that is not simulated. */
-  | { readonly do: 'skip'; readonly reason: string }
+  | ({ readonly do: 'skip' } & ScriptGap)
   /** The last step. `output` is the end of what the script printed; with an attachment, `result` has all of it. */
   | { readonly do: 'exit'; readonly status: number; readonly output: string; readonly result?: CommandOutput }
   /** The last step: the script needs something that is not simulated. */
-  | { readonly do: 'unsimulated'; readonly reason: string };
+  | ({ readonly do: 'unsimulated' } & ScriptGap);
 
 export type ScriptAnswer =
   | { readonly kind: 'done' }

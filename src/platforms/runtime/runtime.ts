@@ -6,7 +6,7 @@ import type { Replacement } from '../../domain/scenario/nextVersion.ts';
 import { type Controller, KILLED_STATUS } from '../../engine/controller.ts';
 import type { World } from '../../engine/world.ts';
 import type { CurrentDeployment } from '../../simulation/run/currentDeployment.ts';
-import { scriptAssumption } from '../../simulation/run/scriptAssumptions.ts';
+import { type ScriptGap, scriptAssumption } from '../../simulation/run/scriptAssumptions.ts';
 import type { ContainerFiles } from '../containers/containerFiles.ts';
 import { findMainScript } from './adoptedScript.ts';
 import { type ContainerIndex, currentIndexOf, type PlacedContainer } from './containerIndex.ts';
@@ -205,7 +205,7 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
     if (start.kind === 'refused' && this.#areNodesDown(container)) this.#end(container, 1);
     if (start.kind !== 'unsimulated') return true;
     runtimeStateOf(this.#world).assumptions.add(
-      scriptAssumption(`the start of ${name}`, start.reason, 'do what it did at the first start'),
+      scriptAssumption(`the start of ${name}`, start, 'do what it did at the first start'),
     );
     return false;
   }
@@ -241,18 +241,21 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
   }
 
   /** What the simulation lacks is not the user's fault, so the command is taken to succeed. */
-  onUnsimulated(script: ContainerScript, reason: string): void {
+  onUnsimulated(script: ContainerScript, gap: ScriptGap): void {
     if (script.attached !== null) {
-      script.attached.end = { stdout: script.attached.output, stderr: '', exitCode: 0, unsimulated: reason };
+      script.attached.end = {
+        stdout: script.attached.output,
+        stderr: '',
+        exitCode: 0,
+        unsimulated: gap.reason,
+      };
       this.#runner.cancel(script);
       return;
     }
     const container = this.#index.containers.get(script.container)!;
     const { name } = container.definition;
     const assume = (subject: string, assumption: string) =>
-      runtimeStateOf(this.#world).assumptions.add(
-        scriptAssumption(`${subject} of ${name}`, reason, assumption),
-      );
+      runtimeStateOf(this.#world).assumptions.add(scriptAssumption(`${subject} of ${name}`, gap, assumption));
     if (!script.isMain) {
       assume('a probe or hook', 'succeed');
       this.#commands.end(script, 0);

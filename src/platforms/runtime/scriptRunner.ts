@@ -3,7 +3,7 @@
 import { below, bitsOf } from '../../../models/random.ts';
 import { type ContainerDefinition, POD_ADDRESS } from '../../domain/deployment/platforms/containerSetup.ts';
 import { KILLED_STATUS } from '../../engine/controller.ts';
-import { scriptAssumption } from '../../simulation/run/scriptAssumptions.ts';
+import { type ScriptGap, scriptAssumption } from '../../simulation/run/scriptAssumptions.ts';
 import { memoize, memoizeText } from '../../util/memoize.ts';
 import { nextScriptStep } from '../containers/nextScriptStep.ts';
 import type { ScriptAnswer, ScriptRequest, ScriptStart } from '../containers/scriptSteps.ts';
@@ -23,7 +23,7 @@ type ScriptRequestOf<Name> = Extract<ScriptRequest, { do: Name }>;
 /** What a script's requests mean for its container. */
 export interface ScriptOwner {
   onExit(script: ContainerScript, status: number, output: string): void;
-  onUnsimulated(script: ContainerScript, reason: string): void;
+  onUnsimulated(script: ContainerScript, gap: ScriptGap): void;
   terminate(container: string): void;
 }
 
@@ -154,7 +154,7 @@ export class ScriptRunner {
       if (answer === null || !scripts.has(script.id)) return;
       script.answers.push(answer);
     }
-    this.#owner.onUnsimulated(script, 'it loops without a pause');
+    this.#owner.onUnsimulated(script, { reason: 'it loops without a pause', subject: 'busy loop' });
   }
 
   #log(script: ContainerScript, output: string): void {
@@ -176,11 +176,16 @@ export class ScriptRunner {
     }
     const host = request.do === 'query' ? request.host : request.do === 'resolve' ? request.name : '';
     if (definition.otherHosts?.includes(host)) {
-      this.#owner.onUnsimulated(script, `it contacts ${host}, which is not simulated`);
+      this.#owner.onUnsimulated(script, {
+        reason: `it contacts ${host}, which is not simulated`,
+        subject: host,
+      });
       return null;
     }
     if (script.attached?.outside && NETWORK_REQUEST.test(request.do)) {
-      this.#owner.onUnsimulated(script, `it uses the network of ${definition.name}, which is not simulated`);
+      this.#owner.onUnsimulated(script, {
+        reason: `it uses the network of ${definition.name}, which is not simulated`,
+      });
       return null;
     }
     switch (request.do) {
@@ -189,7 +194,7 @@ export class ScriptRunner {
       case 'skip':
         if (script.attached !== null) return null;
         runtimeStateOf(world).assumptions.add(
-          scriptAssumption(`a command of ${definition.name}`, request.reason, 'succeed'),
+          scriptAssumption(`a command of ${definition.name}`, request, 'succeed'),
         );
         return DONE;
       case 'sleep':
@@ -238,7 +243,7 @@ export class ScriptRunner {
         this.#owner.onExit(script, request.status, request.output);
         return null;
       case 'unsimulated':
-        this.#owner.onUnsimulated(script, request.reason);
+        this.#owner.onUnsimulated(script, request);
         return null;
     }
   }
@@ -292,7 +297,7 @@ export class ScriptRunner {
       ? startServer(this.#context, this.#containerOf(script), request)
       : ({ kind: 'unsimulated', reason: 'it starts a server' } as const);
     if (start.kind === 'unsimulated') {
-      this.#owner.onUnsimulated(script, start.reason);
+      this.#owner.onUnsimulated(script, start);
       return null;
     }
     const isBackground = request.as === 'background';

@@ -119,7 +119,11 @@ function startNode(
   if (config === null) return refuse(world, node, UNRESOLVED);
   for (const item of now.notChecked.filter((each) => !first.notChecked.includes(each)))
     runtimeStateOf(world).assumptions.add(
-      scriptAssumption(`the new config of ${node.name}`, `it has ${item}`, 'let it start'),
+      scriptAssumption(
+        `the new config of ${node.name}`,
+        { reason: `it has ${item}`, subject: item },
+        'let it start',
+      ),
     );
   files.prepareStart(node, now, config);
   world.start(node.process);

@@ -1,8 +1,9 @@
 /** Decides whether a run leaves a cluster that can still fail over: it crashes the master once more, in a copy. */
 
+import { withOtherHarms } from '../../domain/runResult/followUp.ts';
 import type { CrashTrial, NextCrash, NoTrialReason } from '../../domain/runResult/nextCrash.ts';
 import { hasResumed, longestDowntimeMsOf, worstNextCrash } from '../../domain/runResult/nextCrash.ts';
-import { isWorseTrial, mayBeWorse, trialHarmOf } from '../../domain/runResult/trialHarm.ts';
+import { isWorseTrial, mayBeWorse, trialHarmsOf } from '../../domain/runResult/trialHarm.ts';
 import { promptFailoverMs } from '../../domain/scenario/timeSpans.ts';
 import { trialPlanOf } from './faultTrial.ts';
 import { type GroupState, groupStateOf } from './groupState.ts';
@@ -72,8 +73,8 @@ function nextCrashOfGroup(
   if (kept.length === prepared.scenario.timeline.length) return result;
   const reference = settleAndCrash(referenceRunOf(prepared, kept, simulate), group, 1000 * trial.atMs - 1);
   if (typeof reference === 'string') return result;
-  const harm = trialHarmOf(trial, reference, margins);
-  return harm === undefined ? result : { ...result, isSpoilt: true, harm, reference };
+  const harms = trialHarmsOf(trial, reference, margins);
+  return harms.length === 0 ? result : { ...result, isSpoilt: true, harm: harms[0]!, harms, reference };
 }
 
 /**
@@ -97,7 +98,7 @@ export function judgeNextCrash(
   );
   const worst = worstNextCrash(results);
   if (worst === undefined) return undefined;
-  const result = { ...worst, ...(unsimulatedCommands && { unsimulatedCommands }) };
+  const result = { ...withOtherHarms(worst, results), ...(unsimulatedCommands && { unsimulatedCommands }) };
   const other = worstNextCrash(results.filter(({ survives }) => !survives));
   return worst.survives && other ? { ...result, survives: false, downtimeMs: null, other } : result;
 }

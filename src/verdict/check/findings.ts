@@ -1,7 +1,8 @@
 /** Runs all lint rules on a deployment and returns the findings, the most severe first. */
 
-import { NOT_CHECKED_RULE, ruleOfId } from '../../domain/deployment/allowedRules.ts';
+import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
 import { APPLICATION_RULE } from '../../domain/deployment/applicationWiring.ts';
+import { ruleOfId } from '../../domain/deployment/ids.ts';
 import { FOLLOW_UP_FAULTS } from '../../domain/runResult/followUp.ts';
 import { SURVIVES_NEXT_CRASH } from '../../domain/runResult/nextCrash.ts';
 import { SURVIVES_RESTARTS, SURVIVES_ROLLOUT } from '../../domain/scenario/operations.ts';
@@ -30,6 +31,7 @@ import { DEFECT_RULES, LINT_RULES } from './checkRules.ts';
 import { withConsequencesUnderCauses } from './consequences.ts';
 import { failoverTestFails } from './failoverTestFails.ts';
 import { mergeRepeats } from './mergeRepeats.ts';
+import { RULES_WITH_SEVERAL_HARMS, withNarrowIds } from './narrowIds.ts';
 import { inReportOrder, isAboutApplication } from './reportOrder.ts';
 import { costRankOf, withSeverities } from './severity.ts';
 import { simulateCost } from './simulateCost.ts';
@@ -52,7 +54,8 @@ function validateExtension(context: LintContext): void {
   ];
   const ids = [...LINT_RULES.map(({ id }) => id), ...ofRuns];
   for (const { id, at } of context.draft.allowed ?? []) {
-    if (ids.includes(id) || [NOT_CHECKED_RULE, ...ofRuns].includes(ruleOfId(id))) continue;
+    if (ids.includes(id) || [NOT_CHECKED_RULE, ...RULES_WITH_SEVERAL_HARMS, ...ofRuns].includes(ruleOfId(id)))
+      continue;
     const details = { found: id, expected: 'a rule of sentinelsim check', hint: typoSuggestion(id, ids) };
     addError(problems, at, `unknown rule ${id}`, details);
   }
@@ -78,12 +81,16 @@ function withCost(finding: LintFinding, context: LintContext): LintFinding {
 
 function lint(context: LintContext, isWorthProving: (fault: FindingFault, hit: Hit) => boolean): LintResult {
   const { snapshot } = context.draft;
-  const { findings, allowed } = runRules(
+  const found = runRules(
     context,
     snapshot === undefined ? DEFECT_RULES : rulesForSnapshot(snapshot),
     (fault, hit) => isWorthProving(fault, hit) && simulateCost(context, fault, true) !== null,
   );
-  const marked = withSeverities(findings, context).map((finding) => withAssumedMark(finding, context));
+  const { findings, allowed } = withNarrowIds(
+    { ...found, findings: withSeverities(found.findings, context) },
+    context,
+  );
+  const marked = findings.map((finding) => withAssumedMark(finding, context));
   const isAboutOthers = (finding: LintFinding) => isAboutApplication(finding, context);
   const rankOf = memoize((finding: LintFinding) => {
     if (isAboutOthers(finding)) return Number.MAX_SAFE_INTEGER;

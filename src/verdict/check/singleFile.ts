@@ -17,6 +17,7 @@ import { withChangesApplied } from './changedContext.ts';
 import { LINT_RULES } from './checkRules.ts';
 import { bySeverity } from './findings.ts';
 import { mergeRepeats } from './mergeRepeats.ts';
+import { withNarrowIds } from './narrowIds.ts';
 
 /** The limits of a check of one file. */
 export interface SingleFileScope {
@@ -55,10 +56,8 @@ export function checkSingleFile(path: string, kind: ConfKind, options: LoadOptio
   const judged = [...LINE_RULES, ...(isComplete ? WHOLE_FILE_RULES[kind] : [])];
   const rules = [...judged, ...(isComplete ? PARTLY_JUDGED : [])];
   const withId = (candidates: readonly LintRule[], id: string) => candidates.filter((rule) => rule.id === id);
-  const result = runRules(
-    context,
-    LINT_RULES.flatMap(({ id }) => withId(rules, id)),
-  );
+  const ordered = LINT_RULES.flatMap(({ id }) => withId(rules, id));
+  const result = withNarrowIds(runRules(context, ordered), context);
   const findings = bySeverity(result.findings).map((finding) => ({
     ...finding,
     rule: withId(LINT_RULES, finding.rule.id)[0]!,

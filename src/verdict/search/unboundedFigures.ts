@@ -1,9 +1,10 @@
 /** A figure that grows with the length of the fault meets a threshold only because `test` has ended the fault. */
 
+import { narrowId } from '../../domain/deployment/ids.ts';
 import { clientsWithGrowingLoss } from '../../domain/metrics/growingLoss.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { narrowId, RUN_RULES } from '../../domain/verdict/acceptance.ts';
+import { RUN_RULES } from '../../domain/verdict/acceptance.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { limitOf, type Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import { clientsAwaitingRepair } from '../../simulation/run/builtInChecks.ts';

@@ -2,6 +2,9 @@
  * Tracks what is unknown because commands could not be followed: variables, and the state of the cluster. A
  * finding that rests on something unknown is no evidence.
  */
+import { notCheckedId } from '../../../domain/deployment/allowedRules.ts';
+import { RUNBOOK_STEP_ITEM } from '../../../domain/deployment/coverage.ts';
+import { narrowId } from '../../../domain/deployment/ids.ts';
 import { isKnownProgram } from '../../../domain/shown/shownPrograms.ts';
 import type { GapReach, SimulationGap } from '../host/gaps.ts';
 import type { Runbook, RunbookStep } from '../parser/runbook.ts';
@@ -61,10 +64,22 @@ export function shellProblemIn(stderr: string): string | undefined {
   return `the simulated shell reports "${isKnownProgram(word) ? `${word}: ${problem}` : problem}"`;
 }
 
-interface OpenGap extends Pick<SimulationGap, 'reason' | 'reach'> {
+interface OpenGap extends Pick<SimulationGap, 'reason' | 'subject' | 'reach'> {
   /** Null for a gap of the deployment itself. */
   readonly step: RunbookStep | null;
 }
+
+/** Something that was not simulated, and may have changed the cluster. */
+export interface StateGap {
+  /** A clause. */
+  readonly reason: string;
+  readonly id: string;
+}
+
+export const stateGapOf = (reason: string, subject: string): StateGap => ({
+  reason,
+  id: narrowId(notCheckedId(RUNBOOK_STEP_ITEM), subject),
+});
 
 export class Uncertainty {
   readonly #functions: ReadonlyMap<string, ShellFunction>;
@@ -90,9 +105,13 @@ export class Uncertainty {
     if (gap.reach in VOIDED_BY) this.#open = [...this.#open, gap];
   }
 
-  /** Why the state of the cluster is unknown, as a clause. Undefined if it is known. */
-  get stateGap(): string | undefined {
-    return this.#open.find(({ reach }) => VOIDED_BY[reach]!.includes('state'))?.reason;
+  /** Why the state of the cluster is unknown. */
+  get stateGaps(): StateGap[] {
+    return this.#open
+      .filter(({ reach }) => VOIDED_BY[reach]!.includes('state'))
+      .map(({ reason, subject, step }) =>
+        stateGapOf(reason, subject ?? (step ? `line ${step.line}` : 'missing nodes')),
+      );
   }
 
   /** Notes a step that was not run. */

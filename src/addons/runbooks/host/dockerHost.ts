@@ -100,13 +100,13 @@ export class DockerHost {
   }
 
   /** Notes a command that could not be followed, and lets it succeed without output. */
-  notFollowed(reason: string, reach: GapReach, isUsed = false): CommandResult {
-    this.gaps.push({ reason, reach, recordCount: this.records.length, isUsed });
+  notFollowed(reason: string, reach: GapReach, isUsed = false, subject?: string): CommandResult {
+    this.gaps.push({ reason, subject, reach, recordCount: this.records.length, isUsed });
     return successResult();
   }
 
   notSimulated(command: string, reach: GapReach = 'output'): CommandResult {
-    return this.notFollowed(`sentinelsim does not simulate ${command}`, reach);
+    return this.notFollowed(`sentinelsim does not simulate ${command}`, reach, false, command);
   }
 
   /** Explains why nothing is known of the programs in a container without nodes. */

@@ -15,6 +15,8 @@ export type GapReach = 'detail' | 'output' | 'data' | 'placeholder' | 'state' | 
 export interface SimulationGap {
   /** A clause such as `sentinelsim does not simulate curl`. */
   readonly reason: string;
+  /** The program or command that names it in an id, as it may be shown. */
+  readonly subject?: string | undefined;
   readonly reach: GapReach;
   /** The length of the command history at that time. */
   readonly recordCount: number;

@@ -1,6 +1,7 @@
 /** Tells the known failures of a study that concern a variant from those that the current files have anyway. */
 
-import { NOT_CHECKED_RULE, ruleOfId } from '../../../domain/deployment/allowedRules.ts';
+import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
+import { ruleOfId } from '../../../domain/deployment/ids.ts';
 import { SURVIVES_RESTARTS } from '../../../domain/scenario/operations.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { isApplicationFailure, isStartFailure, type KnownFailure } from '../../../domain/verdict/verdict.ts';

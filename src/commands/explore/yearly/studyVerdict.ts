@@ -1,5 +1,6 @@
 /** The verdict of a yearly study: whether some variant meets the requirements, and each compared target does. */
 
+import { union } from 'es-toolkit';
 import { unlessAllowed } from '../../../domain/verdict/acceptance.ts';
 import { refutingInputOf, unreadFilesOf } from '../../../domain/verdict/notChecked.ts';
 import {
@@ -47,6 +48,7 @@ export function studyVerdictOf(
 
 async function failuresOfVariant({
   failure,
+  check,
   failedChecks,
   advice,
   knownFailures,
@@ -54,7 +56,7 @@ async function failuresOfVariant({
   const own = await knownFailures();
   if (failure === null || own.some((each) => isStartFailure(each) || each.mayRefute === 'any'))
     return [...own];
-  const checks = (await failedChecks?.()) ?? [];
+  const checks = union([check!], (await failedChecks?.()) ?? []);
   return [{ ...COMMAND_EVIDENCE.failedTest.warn(failure, checks), ...(await advice?.()) }, ...own];
 }
 

@@ -3,7 +3,13 @@
 import { type CauseAndFix, causeAndFixLines } from '../../../cli/causeAndFix.ts';
 import { footerLines, labelledRow } from '../../../cli/footer.ts';
 import type { OperationRow } from '../../../cli/operationText.ts';
-import { type Headline, headlineOf, labelledText, noteLines } from '../../../cli/screen.ts';
+import {
+  type Headline,
+  type HeadlineParts,
+  headlineOf,
+  labelledText,
+  noteLines,
+} from '../../../cli/screen.ts';
 import { knownAdviceLines } from '../../../cli/testAdvice.ts';
 import { idsToAllow } from '../../../domain/verdict/acceptance.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
@@ -159,10 +165,10 @@ export function surviveHeadline(
   scores: readonly Scores[],
   knownFailures: readonly KnownFailure[],
   paint: Paint,
-  notes: readonly string[] = [],
+  parts: Pick<HeadlineParts, 'notes' | 'omitsFurtherFailures'> = {},
 ): Headline {
   const verdict = survivalVerdictOf(scores, knownFailures);
-  return headlineOf({ verdict, result: scoresText(totalScores(scores)), knownFailures, notes }, paint);
+  return headlineOf({ verdict, result: scoresText(totalScores(scores)), knownFailures, ...parts }, paint);
 }
 
 const MAX_OPERATION_ROWS = 3;
@@ -184,7 +190,6 @@ export function surviveText(
   { next, maxLines, knownFailures = [], operationRows = [] }: SurviveReportContext,
   paint: Paint,
 ): string {
-  const { lines, rest } = surviveHeadline(survivals, knownFailures, paint, verdictNotes(survivals));
   const isVerbose = maxLines === Number.POSITIVE_INFINITY;
   const worst = survivals.toSorted((a, b) => compareScores(b, a)).slice(0, 1);
   const known = knownAdviceLines(
@@ -194,6 +199,8 @@ export function surviveText(
   const advice = [...worst.map(causeAndFixOfSurvival).flatMap(causeAndFixLines), ...known];
   // The advice on a warning takes the room of lesser matters, and not that of the table.
   const isBrief = !isVerbose && known.length > 0;
+  const parts = { notes: verdictNotes(survivals), omitsFurtherFailures: isBrief };
+  const { lines, rest } = surviveHeadline(survivals, knownFailures, paint, parts);
   const verdict = [...lines, ...(advice.length > 0 ? ['', ...advice] : [])];
   const method = labelledText('Faults', survivals.some(hasPods) ? POD_NOTE : TEST_NOTE);
   const tail = [

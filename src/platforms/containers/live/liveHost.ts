@@ -3,7 +3,14 @@
  * script runs at a time, and it runs until it waits.
  */
 
-import { type Container, type Invocation, type SkippedCall, startedServerOf } from '../container.ts';
+import type { ScriptGap } from '../../../simulation/run/scriptAssumptions.ts';
+import {
+  type Container,
+  type Invocation,
+  type SkippedCall,
+  startedServerOf,
+  subjectOfCall,
+} from '../container.ts';
 import { hasProgram } from '../images/imagePrograms.ts';
 import { imageFromName } from '../images/knownImages.ts';
 import { baseName } from '../programs.ts';
@@ -79,7 +86,7 @@ export class LiveHost implements ScriptHost {
   container: Container;
   readonly skipsCommands: boolean = true;
   /** Why the script first went on without a command. */
-  skipped: string | null = null;
+  skipped: ScriptGap | null = null;
   elapsedUs = 0;
   /** What the script has printed since this was last emptied. */
   output = '';
@@ -205,7 +212,7 @@ export class LiveHost implements ScriptHost {
 
   watch(interpreter: Interpreter): void {
     onStatement(interpreter, () =>
-      ++this.#statements > MAX_STATEMENTS ? this.#abort('it loops without waiting') : null,
+      ++this.#statements > MAX_STATEMENTS ? this.#abort({ reason: 'it loops without waiting' }) : null,
     );
     this.#onInterpreter(interpreter);
   }
@@ -310,7 +317,7 @@ export class LiveHost implements ScriptHost {
         ({ exitCode }) => {
           job.status = exitCode;
         },
-        () => this.#abort('the shell cannot run one of its background jobs'),
+        () => this.#abort({ reason: 'the shell cannot run one of its background jobs' }),
       );
     await this.#yield();
     return pid;
@@ -376,20 +383,21 @@ export class LiveHost implements ScriptHost {
     reason: string,
     { program, option, isInstalled, isNeeded }: Omit<SkippedCall, 'reason'> = {},
   ): Promise<void> {
+    const gap = { reason, subject: subjectOfCall({ ...(program && { program }), option }) };
     if (!isNeeded && (option !== undefined || isInstalled)) {
-      this.skipped ??= reason;
-      await this.#ask({ do: 'skip', reason });
+      this.skipped ??= gap;
+      await this.#ask({ do: 'skip', ...gap });
       return;
     }
     const { isMain, container } = this.#start;
     const image = imageFromName(container.image);
     const isAsPublished = image.vendor === 'official' && container.installed === '' && !isMain;
-    if (program === undefined || !isAsPublished || hasProgram(image, program)) await this.#abort(reason);
+    if (program === undefined || !isAsPublished || hasProgram(image, program)) await this.#abort(gap);
   }
 
-  #abort(reason: string): Promise<never> {
+  #abort(gap: ScriptGap): Promise<never> {
     this.#requests.unshift({
-      step: { request: { do: 'unsimulated', reason }, trapsTerm: false },
+      step: { request: { do: 'unsimulated', ...gap }, trapsTerm: false },
       resume() {},
     });
     return new Promise(() => {});

@@ -38,9 +38,9 @@ export class LiveScript implements RunningScript {
           ...(isAttached && { result: { exitCode, stdout, stderr } }),
         };
         // The script may have failed only for want of the command.
-        const reason = this.#host.skipped;
-        if (reason !== null && exitCode !== 0 && !this.#host.hasServed)
-          this.#end = { do: 'unsimulated', reason };
+        const gap = this.#host.skipped;
+        if (gap !== null && exitCode !== 0 && !this.#host.hasServed)
+          this.#end = { do: 'unsimulated', ...gap };
       },
       () => {
         this.#end = { do: 'unsimulated', reason: 'the shell cannot run it' };

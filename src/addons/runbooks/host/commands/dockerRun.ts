@@ -92,7 +92,12 @@ export const run: DockerSubcommand = async (call, host) => {
     const reason = `sentinelsim does not simulate docker run ${isImage ? image : OMITTED}`;
     noteForeignContainer(options, host, reason);
     const isFault = /pumba|netshoot|chaos/.test(image);
-    host.notFollowed(reason, isServer ? 'state' : isFault ? 'fault' : 'data');
+    host.notFollowed(
+      reason,
+      isServer ? 'state' : isFault ? 'fault' : 'data',
+      false,
+      isImage ? image : undefined,
+    );
     return successResult(isDetached ? '0123456789ab\n' : '');
   }
   const definition = bareDefinitionOf(image, image, imageFromName(image));

@@ -2,7 +2,7 @@
 
 import { uniqBy } from 'es-toolkit';
 import { uncheckedDirectivesOf } from '../../../../domain/deployment/config/uncheckedDirectives.ts';
-import { SCRIPT_ITEM } from '../../../../domain/deployment/coverage.ts';
+import { isScriptItem, SCRIPT_ITEM } from '../../../../domain/deployment/coverage.ts';
 import type { RenderedTask } from '../../../../domain/deployment/deploymentDraft.ts';
 import { platformOf } from '../../../../domain/scenario/operations.ts';
 import type { RolloutObstacle } from '../../../../domain/scenario/rolloutObstacle.ts';
@@ -66,7 +66,8 @@ function comparisonOf(
     ...notes.flatMap(({ notChecked }) => notChecked ?? []),
     ...(assumesScripts ? [SCRIPT_ITEM] : []),
   ];
-  return { old, next, opaqueFiles, uncheckedItems: new Set(items) };
+  const uncheckedItems = new Set(items.map((item) => (isScriptItem(item) ? SCRIPT_ITEM : item)));
+  return { old, next, opaqueFiles, uncheckedItems };
 }
 
 function unknownPasswordChanges({ old, next }: RolloutComparison): UncheckedChange[] {

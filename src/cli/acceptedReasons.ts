@@ -1,0 +1,54 @@
+/** Says in a few words what each id accepts, so that the row `Accept` holds nothing that the reader has not seen. */
+
+import { groupBy, uniq } from 'es-toolkit';
+import { FOLLOW_UP_FAULTS } from '../domain/runResult/followUp.ts';
+import { HARM_TEXTS } from '../domain/runResult/harmKinds.ts';
+import { SURVIVES_NEXT_CRASH } from '../domain/runResult/nextCrash.ts';
+import { SURVIVES_RESTARTS } from '../domain/scenario/operations.ts';
+import { RUN_RULES } from '../domain/verdict/acceptance.ts';
+import { RULE_SUMMARIES } from '../lint/ruleSummaries.ts';
+
+/** Rules whose ids end in a kind of harm → what does that harm. */
+const HARMFUL_EVENTS: Readonly<Record<string, string>> = {
+  [SURVIVES_NEXT_CRASH]: 'the next crash',
+  [FOLLOW_UP_FAULTS]: 'a further fault',
+  [SURVIVES_RESTARTS]: 'an operation',
+  [RUN_RULES.clientLibrary]: 'a client library',
+};
+
+const SUMMARIES: Readonly<Record<string, string>> = {
+  ...RULE_SUMMARIES,
+  [RUN_RULES.badEnd]: 'a run ends in a bad state',
+  [RUN_RULES.falseStatement]: 'a statement is false',
+  [RUN_RULES.lossNotMeasured]: 'no client measures the lost writes',
+  [RUN_RULES.noBaseline]: 'the change was not compared',
+  [RUN_RULES.splitVote]: 'a split vote would break a threshold',
+  [RUN_RULES.staysDegraded]: 'pods stay degraded',
+  [RUN_RULES.testFails]: 'sentinelsim test fails',
+  [RUN_RULES.testInconclusive]: 'sentinelsim test cannot measure a threshold',
+  [RUN_RULES.timelineNotRun]: 'the timeline could not run',
+  [RUN_RULES.unbounded]: 'a longer fault would break a threshold',
+  [RUN_RULES.worseVariant]: 'a variant is worse',
+  [RUN_RULES.wrongCommand]: 'a command is rejected as wrong',
+};
+
+function reasonOf(id: string): { readonly summary: string; readonly subject: string } {
+  const [rule = '', ...parts] = id.split('/');
+  const event = HARMFUL_EVENTS[rule];
+  const harm = HARM_TEXTS[parts.at(-1) as keyof typeof HARM_TEXTS];
+  if (event !== undefined && harm !== undefined)
+    return { summary: `${event} would ${harm}`, subject: parts.slice(0, -1).join('/') };
+  return {
+    summary: SUMMARIES[rule] ?? `${event ?? rule} fails`,
+    subject: parts.filter((part) => part !== 'warning').join('/'),
+  };
+}
+
+/** Ids that differ only in their subject share a phrase. */
+export function reasonsOfIds(ids: readonly string[]): string[] {
+  const groups = groupBy(ids.map(reasonOf), ({ summary }) => summary);
+  return Object.entries(groups).map(([summary, reasons]) => {
+    const subjects = uniq(reasons.map(({ subject }) => subject)).filter((subject) => subject !== '');
+    return subjects.length === 0 ? summary : `${summary} (${subjects.join(', ')})`;
+  });
+}
