@@ -13,7 +13,7 @@ import {
 } from '../domain/verdict/verdict.ts';
 import { divisionsOf, paragraphOf, type Sentence } from '../util/text/clauses.ts';
 import { escapeLine } from '../util/text/escapes.ts';
-import { pluralize, withoutFullStop } from '../util/text/format.ts';
+import { withoutFullStop } from '../util/text/format.ts';
 import type { Paint } from '../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapKeepingUnits } from '../util/text/wrap.ts';
 import { LABEL_WIDTH } from './footer.ts';

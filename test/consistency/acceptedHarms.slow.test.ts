@@ -163,7 +163,7 @@ describe('programs', () => {
       '--json',
       ...options,
     ]);
-    return uniq(out.match(/not-checked\/script[\w/-]*/g));
+    return uniq(out.match(/(?<=then allow )not-checked\/script[\w/-]*/g));
   };
 
   test('a program of a start script accepts no other', async () => {
