@@ -34,7 +34,9 @@ async function outcomeOf(line: string | readonly string[], { environment = {}, .
   ].filter(([flag]) => !args.includes(flag));
   const request = parseArguments(['test', ...args, ...defaults.flat()]) as TestRequest;
   for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
-  const status = await withOutputs(request, () => testCommand(request, { ...host, worker })).finally(vi.unstubAllEnvs);
+  const status = await withOutputs(request, () => testCommand(request, { ...host, worker })).finally(
+    vi.unstubAllEnvs,
+  );
   return { text: printed.out, err: printed.err, status };
 }
 

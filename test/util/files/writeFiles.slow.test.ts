@@ -1,7 +1,7 @@
 import { linkSync, mkdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { openPendingFile } from '../../../src/util/files/pendingFile.ts';
 import { assertWritableFolder, makeFolder } from '../../../src/util/files/folders.ts';
+import { openPendingFile } from '../../../src/util/files/pendingFile.ts';
 import { assertWritableFile, replaceFiles, writeFile } from '../../../src/util/files/writeFiles.ts';
 import { folderWith } from './folderWith.ts';
 
