@@ -17,7 +17,7 @@ import { simulate } from '../simulation/run/simulate.ts';
 import { withEventTimes } from '../simulation/run/simulation.ts';
 import { canBreakLater, unfinishedPartOf } from '../simulation/run/unfinishedTimeline.ts';
 import { lazy } from '../util/memoize.ts';
-import type { Clauses } from '../util/text/clauses.ts';
+import type { OwnLibraryResult } from '../verdict/clientFailures.ts';
 import { EVIDENCE, gatherEvidence } from '../verdict/evidence.ts';
 import { failedOperationsOf } from '../verdict/operationFailures.ts';
 import { adviceOn, howToExercise } from '../verdict/search/checkAdvice.ts';
@@ -58,12 +58,16 @@ function findFailure({ allRuns, listed }: Suite, check: Check): RunVerdict | und
 }
 
 /** As a clause. */
-function firstFailureOf(runs: SharedRuns): Clauses | undefined {
-  for (const check of runs.checks) {
-    const failure = runs.failureOf(check);
-    if (failure) return { main: `"${check.name}" is not met`, detail: failure.verdict.violation! };
-  }
-  return undefined;
+function failuresOf(runs: SharedRuns): Omit<OwnLibraryResult, 'application'> {
+  const failed = runs.checks.filter((check) => runs.failureOf(check));
+  const [first] = failed;
+  return {
+    failedChecks: failed.map(({ name }) => name),
+    failure: first && {
+      main: `"${first.name}" is not met`,
+      detail: runs.failureOf(first)!.verdict.violation!,
+    },
+  };
 }
 
 function violationError({ run, check, verdict }: RunVerdict): Error {
@@ -180,7 +184,9 @@ export function deploymentPropertiesOf(
     const plain = withoutFaultOptions(target);
     // A library is not to blame for what fails with the generic client too.
     const libraries = plain.isDeployment
-      ? untestedLibrariesOf(target).filter(() => !firstFailureOf(singleFaults))
+      ? untestedLibrariesOf(target).filter(
+          () => !singleFaults.checks.some((check) => singleFaults.failureOf(check)),
+        )
       : [];
     return gatherEvidence('propertiesOf', {
       prepared: target,
@@ -188,7 +194,7 @@ export function deploymentPropertiesOf(
       singleFaults: singleFaults.plan()!,
       ownLibraries: libraries.map((application) => ({
         application,
-        failure: firstFailureOf(new SharedRuns(plain, 'single', thresholds, protocol, [application])),
+        ...failuresOf(new SharedRuns(plain, 'single', thresholds, protocol, [application])),
       })),
       operations: operations(),
       unboundedFigures: [...singleFaults.unboundedFigures],

@@ -5,6 +5,7 @@ import {
   type AllowedRule,
   canDeclareCacheByComment,
   DATA_LOSS_RULE,
+  notCheckedId,
 } from '../domain/deployment/allowedRules.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
 import { type DeploymentDraft, filesOfNodes } from '../domain/deployment/deploymentDraft.ts';
@@ -71,9 +72,10 @@ export function withAllowComments(deployment: Deployment): Deployment {
     : { ...deployment, allow: [...new Set([...(deployment.allow ?? []), ...ids])] };
 }
 
-/** Whether a comment on or above the line allows the rule, or a comment anywhere in the file allows `itemId`. */
-export function isAllowedAt({ file, line }: Position, rule: string, itemId?: string): boolean {
-  const coversItem = (id: string): boolean => id !== rule && coversId(id, itemId!);
-  if (itemId !== undefined && allowCommentLines(file, coversItem).length > 0) return true;
-  return allowCommentLines(file, (id) => id === rule).some((each) => each === line || each === line - 1);
+/** Whether a comment on or above the line allows the rule or the id. One that names an unchecked item counts anywhere in the file. */
+export function isAllowedAt({ file, line }: Position, rule: string, id = rule): boolean {
+  const isItem = (allowed: string): boolean => allowed.startsWith(notCheckedId('')) && coversId(allowed, id);
+  if (id !== rule && allowCommentLines(file, isItem).length > 0) return true;
+  const lines = allowCommentLines(file, (allowed) => allowed === rule || coversId(allowed, id));
+  return lines.some((each) => each === line || each === line - 1);
 }

@@ -3,6 +3,7 @@
 import { DEFAULT_USER } from '../../models/acl/user.ts';
 import { denialAdvice, type Requester } from '../domain/causes/denialAdvice.ts';
 import { planOfUsed } from '../domain/clients/libraryChoice.ts';
+import { isAllowed } from '../domain/deployment/allowedRules.ts';
 import {
   APPLICATION_RULE,
   APPLICATION_STOPS_ID,
@@ -314,6 +315,12 @@ export function applicationFailures(
       if (occasion === null) continue;
       const text = `${wiring.name} cannot write ${occasion}: ${why}.`;
       const application = { name: wiring.name, cause: why, neverWrites: occasion === FROM_THE_START };
+      const ids = [
+        ...(application.neverWrites ? [`${APPLICATION_RULE}/never-writes`] : []),
+        APPLICATION_STOPS_ID,
+      ];
+      const open = ids.filter((id) => !isAllowedAt(at, APPLICATION_RULE, id) && !isAllowed(deployment, id));
+      if (open.length === 0) continue;
       return [
         {
           source: 'run',
@@ -321,9 +328,7 @@ export function applicationFailures(
           text,
           fix: fixOf(wiring.name, deviations.slice(index)),
           at,
-          allow: application.neverWrites
-            ? `${APPLICATION_RULE}/never-writes,${APPLICATION_STOPS_ID}`
-            : APPLICATION_STOPS_ID,
+          allow: open.join(','),
           outcome: 'writes-stop',
           application,
         },

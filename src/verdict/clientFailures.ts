@@ -76,16 +76,20 @@ function libraryFailure(
 
 export interface OwnLibraryResult {
   readonly application: ApplicationUnderTest;
-  readonly failedCheck?: string | undefined;
+  readonly failedChecks: readonly string[];
   /** What fails first with the library. */
   readonly failure: Clauses | undefined;
 }
 
+const harmOfCheck = (name: string): string => (name === 'writes-go-on' ? 'writes-stop' : name);
+
+/** A library's test may end at its first failure, unless that may be allowed and so hide another. */
+export const allowsLibraryHarm = ({ allow = [] }: Deployment): boolean =>
+  allow.some((id) => id.startsWith(`${RUN_RULES.clientLibrary}/`));
+
 export const testedLibraryFailures = (tested: readonly OwnLibraryResult[]): KnownFailure[] =>
-  tested.flatMap(({ application, failure, failedCheck }) =>
-    failure
-      ? libraryFailure(application, failure, [failedCheck === 'writes-go-on' ? 'writes-stop' : failedCheck!])
-      : [],
+  tested.flatMap(({ application, failure, failedChecks }) =>
+    failure ? libraryFailure(application, failure, failedChecks.map(harmOfCheck)) : [],
   );
 
 export const isResultBehind = ({ text }: KnownFailure, result: OwnLibraryResult): boolean =>
@@ -110,7 +114,7 @@ export function pinnedApplicationFailures(
   test: () => Pick<RunResult, 'tests'>,
 ): KnownFailure[] {
   return pinned.flatMap(({ service, node, at }) => {
-    if (isAllowedAt(at, APPLICATION_RULE)) return [];
+    if (isAllowedAt(at, APPLICATION_RULE, APPLICATION_STOPS_ID)) return [];
     if (!test().tests.some(({ master, heir }) => master === node && heir !== null)) return [];
     const text = `${service} connects directly to ${node}, without Sentinel (${basename(at.file)}:${at.line}).`;
     return { source: 'run', code: 'direct-connection', text, allow: APPLICATION_STOPS_ID };

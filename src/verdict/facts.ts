@@ -16,7 +16,7 @@ import { runChecksOf } from '../simulation/run/runChecks.ts';
 import { scriptAssumptionsIn } from '../simulation/run/scriptAssumptions.ts';
 import { type RunResult, simulate, simulateLazily } from '../simulation/run/simulate.ts';
 import { lazy } from '../util/memoize.ts';
-import type { OwnLibraryResult } from './clientFailures.ts';
+import { allowsLibraryHarm, type OwnLibraryResult } from './clientFailures.ts';
 import { type Forecasts, forecastsOf } from './clients/libraryForecasts.ts';
 import { filesOf } from './filesOf.ts';
 import type { PodRestart } from './pods/podRestarts.ts';
@@ -119,8 +119,9 @@ export function factsOf(known: KnownFacts) {
     ),
     ownLibraries: knownOr(known.ownLibraries, () =>
       libraries().map((application) => {
-        const { failure, failedChecks } = trySingleFaults(plain(), seed, [application], { repeats: true });
-        return { application, failure, failedCheck: failedChecks?.[0] };
+        const options = { repeats: true, findsAllFailures: allowsLibraryHarm(prepared.scenario.deployment) };
+        const { failure, failedChecks = [] } = trySingleFaults(plain(), seed, [application], options);
+        return { application, failure, failedChecks };
       }),
     ),
   };

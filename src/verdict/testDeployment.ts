@@ -11,7 +11,7 @@ import { failoversIn } from '../experiment/runner/singleFaults.ts';
 import { interruptibly } from '../util/interruptibly.ts';
 import { lazy } from '../util/memoize.ts';
 import { currentFileOverrides, withFileOverrides } from '../util/parsing/readFiles.ts';
-import type { OwnLibraryResult } from './clientFailures.ts';
+import { allowsLibraryHarm, type OwnLibraryResult } from './clientFailures.ts';
 import { gatherEvidence } from './evidence.ts';
 import type { KnownFacts } from './facts.ts';
 import { failureClauses } from './faultSummary.ts';
@@ -73,16 +73,17 @@ async function testOwnLibraries({ plan, summary }: RecordedSearch, setup: TestSe
   const { space } = plan;
   if (space.kind === 'clusters' || !space.base.isDeployment || plan.questions.length === 0) return [];
   const results: LibraryTest[] = [];
-  const options = { runs: summary.coveredRuns, timeMs: null, stopsAtFirstFailure: true };
+  const stopsAtFirstFailure = !allowsLibraryHarm(space.base.scenario.deployment);
+  const options = { runs: summary.coveredRuns, timeMs: null, stopsAtFirstFailure };
   for (const application of untestedLibrariesOf(space.base)) {
     const base = withClientLibraries(space.base, [application]);
     const own = { plan: { ...plan, space: { ...space, base } }, skipsShrinking: space.kind === 'single' };
     const test = await testDeployment(base, setup, { ...options, ...own });
     const { findings, interrupted } = test.summary;
     if (interrupted) break;
-    const failed = findings.find(({ verdict }) => verdict === 'falsified');
-    const failure = failed && failureClauses(failed, plan);
-    results.push({ application, failedCheck: failed?.check.name, failure, base, test });
+    const failed = findings.filter(({ verdict }) => verdict === 'falsified');
+    const failure = failed[0] && failureClauses(failed[0], plan);
+    results.push({ application, failedChecks: failed.map(({ check }) => check.name), failure, base, test });
   }
   return results;
 }

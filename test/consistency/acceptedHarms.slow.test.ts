@@ -39,7 +39,9 @@ describe('harmful actions', () => {
 
   /** By the kind of their harm, model-labelled. The actions of one kind differ in its size or its cause. */
   const ACTIONS = {
-    'a late failover': [60_000, 100_000].map((ms) => [onSentinels(`down-after-milliseconds ${ms}`)]),
+    'a late failover': [60_000, 100_000, 86_400_000].map((ms) => [
+      onSentinels(`down-after-milliseconds ${ms}`),
+    ]),
     'no failover': [['command @replicas CONFIG SET replica-priority 0'], [onSentinels('quorum 5')]],
     'a failover without writes': [onServers('min-replicas-to-write 2')],
     'a false failover': [[onSentinels('down-after-milliseconds 200')]],
@@ -72,8 +74,8 @@ describe('harmful actions', () => {
   test.for(all.filter(({ kind }) => !['a late failover', 'a false failover'].includes(kind)))(
     'an accepted late failover does not hide $faults beside it',
     async ({ faults }) => {
-      const [late] = all;
-      expect(await statusWith(await idsOf(late), argsOf([...late.faults, ...faults]))).toBe(1);
+      for (const late of [all[0], all[2]])
+        expect(await statusWith(await idsOf(late), argsOf([...late.faults, ...faults]))).toBe(1);
     },
   );
 });
@@ -110,6 +112,18 @@ describe('planted defects', () => {
     const allow = ['--set', `allow=${await printedIds(check(500))}`];
     expect((await runCli([...check(500), ...allow])).status).toBe(0);
     expect((await runCli([...check(10), ...allow])).out).toMatch(/^FAIL.*error {2}failover-timeout/s);
+  });
+
+  test('a narrow id in a comment accepts only the finding on its line', async () => {
+    const comment = '# sentinelsim: allow failover-timeout/warning';
+    const lines = ['sentinel monitor main 10.0.0.1 6379 2', 'sentinel failover-timeout main 500'];
+    const rulesWith = async (index) => {
+      const cwd = writeFiles({ 'sentinel.conf': `${lines.toSpliced(index, 0, comment).join('\n')}\n` });
+      const { out } = await runCli(['check', 'sentinel.conf', '--json'], { cwd });
+      return JSON.parse(out).findings.map(({ rule }) => rule);
+    };
+    expect(await rulesWith(0)).toContain('failover-timeout');
+    expect(await rulesWith(1)).not.toContain('failover-timeout');
   });
 
   test('the id of an operation accepts only its own outcome', async () => {
@@ -151,6 +165,14 @@ describe('programs', () => {
     expect(harmed).toContain('survives-next-crash/no-master');
   });
 
+  test('a skipped command is named by what it is, and not by its line', async () => {
+    const ids = await printedIds(rehearse('make wipe'));
+    expect(await statusWith(ids, rehearse('echo first', 'make wipe'))).toBe(0);
+    expect(await statusWith(ids, rehearse('docker compose exec s1 redis-cli SENTINEL FAILOVER <name>'))).toBe(
+      1,
+    );
+  });
+
   const script = (calls) => ({
     r1: { build: '.', command: ['sh', '-c', `${calls}; exec redis-server --appendonly yes`] },
   });
@@ -158,7 +180,7 @@ describe('programs', () => {
     const { out } = await runCli([
       'check',
       composeProject(script(calls), {
-        Dockerfile: 'FROM redis:7.0\nRUN apt-get install -y vault iptables\n',
+        Dockerfile: 'FROM redis:7.0\nRUN apt-get install -y vault wipectl\n',
       }),
       '--json',
       ...options,
@@ -169,7 +191,7 @@ describe('programs', () => {
   test('a program of a start script accepts no other', async () => {
     const allow = ['--set', 'allow=not-checked/script/vault'];
     expect(await scriptIdsOf('vault login')).toEqual(['not-checked/script/vault']);
-    expect(await scriptIdsOf('vault login; iptables -F', ...allow)).toEqual(['not-checked/script/iptables']);
+    expect(await scriptIdsOf('vault login; wipectl -F', ...allow)).toEqual(['not-checked/script/wipectl']);
     expect(await scriptIdsOf('vault login', '--set', 'allow=not-checked/script')).toEqual([]);
   });
 });

@@ -21,10 +21,11 @@ export function withApplicationFindings(
   const rule = clientNotFollowing;
   const reported = found.findings.flatMap((each) => (each.rule === rule ? lineText(each.at) : []));
   const added = gatherEvidence('check', { prepared }, [EVIDENCE.applications]).flatMap(
-    ({ at, text: message, fix, application }) => {
+    ({ at, text: message, fix, application, allow }) => {
       // The rule itself finds the applications that write until a fault.
       if (reported.some((line) => !application!.neverWrites || line === lineText(at!))) return [];
-      return findAll(context, [{ ...rule, find: () => [{ at: at!, message, fix, fault: null }] }]);
+      const hit = { at: at!, message, fix, fault: null, allowId: allow };
+      return findAll(context, [{ ...rule, find: () => [hit] }]);
     },
   );
   return { ...found, findings: bySeverity([...added, ...found.findings]) };

@@ -123,7 +123,7 @@ function verdictOf({ context, found, workingChoice }: LintedProject): Verdict {
 
 function allowIdsOf({ context, found }: LintedProject): string[] {
   const warnings = found.findings.filter(({ severity }) => severity === 'warning');
-  const ids = new Set(warnings.map(allowIdOf));
+  const ids = new Set(warnings.flatMap((each) => allowIdOf(each).split(',')));
   if (hasUnreadInput(context)) ids.add(UNREAD_INPUT_ID);
   return [...ids];
 }

@@ -11,7 +11,6 @@ export const HARM_TEXTS = {
   'writes-stop': 'stop writes',
   'no-master': 'end without a single master',
   'no-failover': 'leave a cluster that cannot fail over',
-  undetected: 'not be detected in time',
   'breaks-later': 'find that writes have failed already',
   'two-masters': 'leave two masters',
   'lost-writes': 'lose more writes',
@@ -25,8 +24,7 @@ export const HARM_TEXTS = {
 export type HarmKind = keyof typeof HARM_TEXTS;
 
 function kindOf(harm: TrialHarm, trial: CrashTrial, reference: CrashTrial): HarmKind {
-  // The trial has ended before a failover could begin, so it does not show whether that is late or never comes.
-  if (trial.isUndetected && (harm === 'writes-stop' || harm === 'no-master')) return 'undetected';
+  if (trial.isUndetected && (harm === 'writes-stop' || harm === 'no-master')) return 'downtime';
   if (harm === 'out-of-sync' && trial.notStarted && !reference.notStarted) return 'cannot-start';
   return harm;
 }

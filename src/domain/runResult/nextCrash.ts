@@ -34,7 +34,7 @@ export interface CrashTrial {
   readonly failoverMs: number | null;
   /** The elections after the crash in which no Sentinel won. */
   readonly splitVotes: number;
-  /** Set if a Sentinel's down-after-milliseconds is longer than `waitedMs`. */
+  /** Set if no replica was promoted within `waitedMs` only because the run has raised down-after-milliseconds. */
   readonly isUndetected?: true;
   /** Set if a short pause has led to a failover. */
   readonly isFalseFailover?: true | undefined;

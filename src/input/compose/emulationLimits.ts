@@ -1,7 +1,7 @@
 /** Recognises the failures of a container's start that come from the emulation, not from the user's files. */
 
 import { posix } from 'node:path';
-import { uniq } from 'es-toolkit';
+import { uniqBy } from 'es-toolkit';
 import { addNotChecked, scriptItem } from '../../domain/deployment/coverage.ts';
 import { shownOutput, withOutput } from '../../domain/shown/shownOutput.ts';
 import { programText } from '../../domain/shown/shownPrograms.ts';
@@ -95,13 +95,14 @@ export function withSkippedTool(
   { skipped = [] }: StartResult,
   at: Position,
 ): readonly Diagnostic[] {
-  const missing = skipped.flatMap(({ program, isInstalled }) =>
-    program !== undefined && (isInstalled || mayHaveProgram(source, program)) ? program : [],
+  const missing = skipped.filter(
+    ({ program, isInstalled }) => program !== undefined && (isInstalled || mayHaveProgram(source, program)),
   );
+  const tools = findSkippedTools(source, source.server).map((program) => ({ program }));
   const gaps: SkippedCall[] = [
-    ...uniq([...findSkippedTools(source, source.server), ...missing]).map((program) => ({
-      program,
-      reason: `its start command calls ${programText(program)}, which the simulated shell does not have`,
+    ...uniqBy([...tools, ...missing], ({ program }) => program).map((call) => ({
+      ...call,
+      reason: `its start command calls ${programText(call.program!)}, which the simulated shell does not have`,
     })),
     ...skipped.filter(({ option }) => option !== undefined),
     ...unlessFileError(

@@ -233,7 +233,8 @@ export interface SkippedCall {
   readonly query?: 'minor' | 'major';
 }
 
-/** What names a call in its id, as it may be shown. */
-export function subjectOfCall({ program, option }: Omit<SkippedCall, 'reason'>): string | undefined {
-  return program === undefined ? option : shownProgram(program, 'unknown program');
+/** What names a call in its id. An unknown word may be a password, unless the image has a program of that name. */
+export function subjectOfCall({ program, option, isInstalled }: Partial<SkippedCall>): string | undefined {
+  if (program === undefined) return option;
+  return isInstalled ? program : shownProgram(program, 'unknown program');
 }

@@ -5,7 +5,7 @@ import { masterByName } from '../../../models/sentinel/state.ts';
 import { countElections } from '../../domain/metrics/elections.ts';
 import { lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { gapsEndingAfter, longestOutageMs } from '../../domain/metrics/writeOutage.ts';
-import type { CrashedClient, CrashTrial } from '../../domain/runResult/nextCrash.ts';
+import { type CrashedClient, type CrashTrial, hasResumed } from '../../domain/runResult/nextCrash.ts';
 import type { RunClient } from '../../domain/runResult/runDocument.ts';
 import type { ClientPlan, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { entryEndUs, recoveryMs } from '../../domain/scenario/timeSpans.ts';
@@ -237,9 +237,6 @@ function measureFaults(
   const notStarted = outOfSync.filter((name) => processOf(cluster, name).status === 'down');
   const failovers = said.failovers.filter(({ tryAt }) => tryAt > atMs);
   const [promotion] = promotionsOf({ failovers });
-  const isUndetected = runningSentinels(cluster).some(
-    ({ state }) => (masterByName(state, group.name)?.downAfterMs ?? 0) > plan.waitMs,
-  );
   return {
     master: first.master,
     atMs,
@@ -251,7 +248,6 @@ function measureFaults(
     failoverMs: promotion === undefined ? null : Math.round(promotion.promotedAt! - atMs),
     splitVotes: countElections({ failovers }).split,
     ...(last.needsNoFailover && promotion !== undefined && { isFalseFailover: true }),
-    ...(isUndetected && { isUndetected }),
     clients: clients.map(
       (client, index): CrashedClient => ({
         name: client.name,
@@ -268,6 +264,26 @@ function measureFaults(
 }
 
 /**
+ * Takes back a longer down-after-milliseconds that the run has set, so that a trial can tell a late failover from one that
+ * never comes. False if the run has set none.
+ */
+function restoreDetection(simulation: TrialSimulation, { name }: MasterGroup): boolean {
+  const { cluster, nowUs } = simulation;
+  const monitors = cluster.scenario.deployment.sentinels.flatMap(({ config }) => config.masters);
+  const downAfterMs = Math.max(
+    ...monitors.filter((each) => each.name === name).map((each) => each.downAfterMs),
+  );
+  const slow = runningSentinels(cluster).filter(
+    ({ state }) => (masterByName(state, name)?.downAfterMs ?? 0) > downAfterMs,
+  );
+  if (slow.length === 0 || !Number.isFinite(downAfterMs)) return false;
+  const words = ['SENTINEL', 'SET', name, 'down-after-milliseconds', String(downAfterMs)];
+  simulation.endAt(nowUs + 1);
+  simulation.add({ atUs: nowUs + 1, verb: { do: 'command', target: slow.map((each) => each.name), words } });
+  return advanceTo(simulation, nowUs + TRIAL_STEP_US);
+}
+
+/**
  * Tries each of `endings` after the faults of the plan, which are simulated only once. Leaves the simulation as it was.
  * A trial is null if its faults cannot be tried, as when a limit of the simulator is reached.
  */
@@ -280,12 +296,19 @@ export function tryEndings(
   const rewind = plan.faults.length > 0 ? simulation.checkpoint() : undefined;
   const earlier = passFaults(simulation, plan, start.followers);
   const rewindEnding = simulation.checkpoint();
-  const trials = endings.map((ending) => {
+  const tryEnding = (ending: TrialFault): CrashTrial | null => {
     const last = earlier && inject(simulation, plan, ending);
-    if (last === undefined) return null;
-    const trial = measureFaults(simulation, plan, [...earlier!, last], start);
+    const trial = last ? measureFaults(simulation, plan, [...earlier!, last], start) : null;
     rewindEnding();
     return trial;
+  };
+  const trials = endings.map((ending) => {
+    const trial = tryEnding(ending);
+    if (trial === null || trial.promoted !== null || !restoreDetection(simulation, plan.group)) return trial;
+    const prompt = tryEnding(ending);
+    return prompt?.promoted && prompt.clients.every(hasResumed)
+      ? { ...trial, isUndetected: true as const }
+      : trial;
   });
   rewind?.();
   return trials;

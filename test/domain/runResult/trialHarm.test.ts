@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { trialHarmOf } from '../../../src/domain/runResult/trialHarm.ts';
+import { trialHarmsOf } from '../../../src/domain/runResult/trialHarm.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { masterGroupOf } from '../../../src/simulation/run/masterGroups.ts';
 import { copyOfRun } from '../../../src/simulation/run/referenceRun.ts';
@@ -43,5 +43,5 @@ test.each([
   ],
   [{ promoted: null }, {}, 'no-master'],
 ])('%j against %j has the harm %s', (trial, reference, harm) => {
-  expect(trialHarmOf(trialWith(trial), trialWith(reference), margins)).toBe(harm);
+  expect(trialHarmsOf(trialWith(trial), trialWith(reference), margins)[0]).toBe(harm);
 });

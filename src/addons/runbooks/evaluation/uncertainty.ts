@@ -2,6 +2,7 @@
  * Tracks what is unknown because commands could not be followed: variables, and the state of the cluster. A
  * finding that rests on something unknown is no evidence.
  */
+
 import { notCheckedId } from '../../../domain/deployment/allowedRules.ts';
 import { RUNBOOK_STEP_ITEM } from '../../../domain/deployment/coverage.ts';
 import { narrowId } from '../../../domain/deployment/ids.ts';
@@ -18,6 +19,7 @@ import {
   type ShellFunction,
   withCalledFunctions,
 } from '../parser/shellText.ts';
+import { shownScript } from '../shown/shownCommands.ts';
 import type { LineResult, StepRun } from '../stepRun.ts';
 import { isDisruption } from './clusterContext.ts';
 import type { FindingBasis, StepFinding } from './errorFindings.ts';
@@ -81,6 +83,12 @@ export const stateGapOf = (reason: string, subject: string): StateGap => ({
   id: narrowId(notCheckedId(RUNBOOK_STEP_ITEM), subject),
 });
 
+/** What may be shown of a command names it, so that its id stays the same wherever it stands. */
+function subjectOf(command: string): string {
+  const shown = shownScript(command);
+  return /\w/.test(shown) ? shown : 'unknown command';
+}
+
 export class Uncertainty {
   readonly #functions: ReadonlyMap<string, ShellFunction>;
   readonly #fixedAddresses: ReadonlySet<string> | null;
@@ -109,14 +117,13 @@ export class Uncertainty {
   get stateGaps(): StateGap[] {
     return this.#open
       .filter(({ reach }) => VOIDED_BY[reach]!.includes('state'))
-      .map(({ reason, subject, step }) =>
-        stateGapOf(reason, subject ?? (step ? `line ${step.line}` : 'missing nodes')),
-      );
+      .map(({ reason, subject = 'missing nodes' }) => stateGapOf(reason, subject));
   }
 
   /** Notes a step that was not run. */
   skip(step: RunbookStep, reason: string): void {
-    if (step.lines.some(({ text }) => CHANGES_NODES.test(text))) this.open({ reason, reach: 'state', step });
+    for (const { text } of step.lines)
+      if (CHANGES_NODES.test(text)) this.open({ reason, subject: subjectOf(text), reach: 'state', step });
   }
 
   #doubtfulInputOf(text: string, { variables }: LineResult): string | undefined {
@@ -165,11 +172,12 @@ export class Uncertainty {
       else if (!counters.includes(name) && !written.includes(name)) this.#unknownVariables.delete(name);
       if (readsReply || result.records.length > 0) this.#replyVariables.add(name);
     }
-    for (const gap of result.gaps) this.open({ ...gap, step });
+    const source = step.lines.find(({ line }) => line === result.line)?.written ?? result.source;
+    for (const gap of result.gaps) this.open({ ...gap, subject: gap.subject ?? subjectOf(source), step });
     const hasActed = result.records.some((record) => isDisruption(record) && record.result.exitCode === 0);
     const isLost = reason !== undefined && (unknownInput !== undefined || hasFailed) && !hasActed;
     if (isLost && CHANGES_NODES.test(text.replace(/^\s*(?:echo|printf)\b.*/gm, '')))
-      this.open({ reason, reach: 'state', step });
+      this.open({ reason, subject: result.gaps[0]?.subject ?? subjectOf(source), reach: 'state', step });
     this.#openAfter.set(result, this.#open);
   }
 

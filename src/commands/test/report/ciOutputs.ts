@@ -85,10 +85,10 @@ export function testJson(test: ExplainedTest, target: string): object {
   } = test;
   const { seed, space } = test.plan;
   const laws = search.findings.map((finding) => findingJson(finding, findSaved(saved, finding)));
-  const libraries = ownLibraries.map(({ application, failedCheck = null }) => ({
+  const libraries = ownLibraries.map(({ application, failedChecks }) => ({
     library: findLibrary(application.library.like)!.library,
     version: findLibrary(application.library.like)!.version,
-    failedCheck,
+    failedCheck: failedChecks[0] ?? null,
   }));
   return {
     schema: 'sentinelsim/test/1',

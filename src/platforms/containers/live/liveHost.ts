@@ -379,11 +379,9 @@ export class LiveHost implements ScriptHost {
   }
 
   /** A program that the image is known to lack is simply not found. */
-  async unsimulated(
-    reason: string,
-    { program, option, isInstalled, isNeeded }: Omit<SkippedCall, 'reason'> = {},
-  ): Promise<void> {
-    const gap = { reason, subject: subjectOfCall({ ...(program && { program }), option }) };
+  async unsimulated(reason: string, call: Omit<SkippedCall, 'reason'> = {}): Promise<void> {
+    const { program, option, isInstalled, isNeeded } = call;
+    const gap = { reason, subject: subjectOfCall(call) };
     if (!isNeeded && (option !== undefined || isInstalled)) {
       this.skipped ??= gap;
       await this.#ask({ do: 'skip', ...gap });
