@@ -4,6 +4,7 @@ import { mkdirSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
+import { createSentinel } from '@redis/client';
 import { Redis } from 'ioredis';
 import { describe, expect, test } from 'vitest';
 import { errorsOfFile } from '../../src/library/awaitedCalls.ts';
@@ -126,6 +127,55 @@ describe.each(Object.entries(WORK))('with a loop that waits for %s', (_, work) =
 
   test('those of the body do not', () =>
     expect(runWith((cluster) => cluster.sleep('1s'))).rejects.toThrow('was not awaited'));
+});
+
+const LATER_WORK = {
+  'a client with loops of its own': ({ masterName, sentinels }) =>
+    createSentinel({ name: masterName, sentinelRootNodes: sentinels }).connect(),
+  'a loop': async (cluster) => {
+    await cluster.sleep('1s');
+    paced(cluster, () => setTimeout(700));
+    await cluster.sleep('1s');
+  },
+  'the loser of a race': async (cluster) => {
+    await cluster.sleep('1s');
+    await Promise.race([cluster.sleep('1s'), cluster.sleep('1h')]);
+  },
+};
+
+test.each(Object.entries(LATER_WORK))('%s does not hide an earlier call', async (_, start) => {
+  const body = async (cluster) => {
+    cluster.waitFor('+switch-master');
+    await start(cluster);
+    start(cluster);
+  };
+  await expect(withCluster(body)).rejects.toThrow('cluster.waitFor() was not awaited');
+});
+
+test('nor does the work of a timer', async () => {
+  const body = async (cluster) => {
+    setInterval(() => cluster.sleep('1h').then(() => {}), 100);
+    cluster.waitFor('+switch-master');
+    await cluster.sleep('1s');
+  };
+  await expect(withCluster(body)).rejects.toThrow('cluster.waitFor() was not awaited');
+});
+
+test('a stopped function keeps its calls across each await', async () => {
+  await withCluster(async (cluster) => {
+    const stopped = async () => {
+      const first = cluster.sleep('1s');
+      await null;
+      const second = cluster.sleep('1h');
+      await setTimeout(100);
+      await cluster.outside(() => setTimeout(1));
+      for await (const ms of [100, 3_600_000]) await setTimeout(ms);
+      await Promise.all([first, second]);
+    };
+    stopped();
+    await cluster.sleep('2s');
+  });
+  expect(errorsOfFile()).toEqual([]);
 });
 
 test('a result may be awaited later, or lose a race', async () => {

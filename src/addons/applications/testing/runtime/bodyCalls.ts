@@ -1,6 +1,6 @@
 /**
  * The calls of a body whose results are not awaited yet. The end of the body stops its background code, which might
- * have awaited one. So this follows the code that has made a call from `await` to `await`.
+ * have awaited one. So this follows the function that has made a call from `await` to `await`.
  */
 
 import { promiseHooks } from 'node:v8';
@@ -14,7 +14,9 @@ export class BodyCalls implements UnusedCalls {
   /** Each `await` and `then` has a promise, which is pending until its code has continued. */
   readonly #ofWaitingCode = new Map<Promise<unknown>, CallList>();
   readonly #isInBody: () => boolean;
-  #ofRunningCode: CallList;
+  /** Since the running code has continued. Any function that begins to wait after such a call may have made it. */
+  #newCalls: CallList;
+  #lastWait: Promise<unknown> | undefined;
   #stopHooks: (() => void) | undefined;
 
   constructor(isInBody: () => boolean) {
@@ -23,16 +25,37 @@ export class BodyCalls implements UnusedCalls {
 
   add(call: UnusedCall): void {
     this.#unused.add(call);
-    this.#ofRunningCode = { call, earlier: this.#ofRunningCode };
+    this.#newCalls = { call, earlier: this.#newCalls };
     this.#stopHooks ??= promiseHooks.createHook({
       init: (promise, parent) => {
-        if (parent !== undefined && this.#isInBody()) this.#ofWaitingCode.set(promise, this.#ofRunningCode);
+        if (parent === undefined || !this.#isInBody()) return;
+        this.#lastWait = promise;
+        if (this.#newCalls !== undefined) this.#ofWaitingCode.set(promise, this.#newCalls);
       },
-      before: (promise) => {
-        this.#ofRunningCode = this.#ofWaitingCode.get(promise);
-      },
-      settled: (promise) => this.#ofWaitingCode.delete(promise),
+      before: () => this.#switchCode(),
+      after: () => this.#switchCode(),
+      settled: (promise) => this.#passOn(promise),
     }) as () => void;
+  }
+
+  #switchCode(): void {
+    this.#newCalls = undefined;
+    this.#lastWait = undefined;
+  }
+
+  /**
+   * The last act of a function that has continued is its next `await`, which takes over its calls, or to settle its
+   * own promise. So work that it has started meanwhile, such as the loops of a client, gets none.
+   */
+  #passOn(endedWait: Promise<unknown>): void {
+    const next = this.#lastWait;
+    let calls = this.#ofWaitingCode.get(endedWait);
+    this.#lastWait = undefined;
+    this.#ofWaitingCode.delete(endedWait);
+    if (calls === undefined || next === undefined || next === endedWait) return;
+    for (let each = this.#ofWaitingCode.get(next); each !== undefined; each = each.earlier)
+      if (this.#unused.has(each.call)) calls = { call: each.call, earlier: calls };
+    this.#ofWaitingCode.set(next, calls);
   }
 
   delete(call: UnusedCall): void {
@@ -58,7 +81,7 @@ export class BodyCalls implements UnusedCalls {
   stop(): void {
     this.#stopHooks?.();
     this.#stopHooks = undefined;
-    this.#ofRunningCode = undefined;
+    this.#switchCode();
     this.#ofWaitingCode.clear();
   }
 }
