@@ -8,6 +8,8 @@ const ARGUMENTS =
   /\bargs\W?: ?[[(](?:'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|[^[\]()'"`])*[\])](?= ?[,}])|(?:with args beginning with|\bargs\W?):.*/g;
 
 const MAX_DEPTH = 100;
+/** `ARGUMENTS` needs stack for each character of a list, which may hold a value of many megabytes. */
+const MAX_SEARCHED_LENGTH = 100_000;
 
 /** A string may hold a further record, as in the files of Docker. */
 function memberWithoutArguments(key: string, value: unknown): unknown {
@@ -21,5 +23,5 @@ export function withoutArguments(line: string): string {
   const record = findTooDeepJson(json, MAX_DEPTH) === null ? parseJsonOrNull(json) : null;
   const text =
     record === null ? line : line.replace(json, () => JSON.stringify(record, memberWithoutArguments));
-  return text.replace(ARGUMENTS, '');
+  return text.slice(0, MAX_SEARCHED_LENGTH).replace(ARGUMENTS, '');
 }

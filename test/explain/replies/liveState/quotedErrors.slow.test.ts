@@ -70,6 +70,11 @@ test('nor an error that JavaScript has printed as an object', () => {
   expect(findingsOf(lineWith("args: [ 'a ], tulip:6379', 2 ]"))).toEqual(findingsOf(lineWith('')));
 });
 
+test('nor does an argument of many megabytes', () => {
+  const lineWith = (value) => `ReplyError: ${MESSAGE} { command: { name: 'set', args: [ '${value}' ] } }`;
+  expect(findingsOf(lineWith('a'.repeat(12_000_000)))).toEqual(findingsOf(lineWith('a')));
+});
+
 test.each([
   JSON.stringify(RECORDS['after the command'](['tulip']), null, 2),
   `{'level': 'error', 'args': ('tulip',), 'message': '${MESSAGE}'}`,
