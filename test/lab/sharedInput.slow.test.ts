@@ -1,5 +1,6 @@
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { execFileSync } from 'node:child_process';
+import { cpSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { applyChange } from '../../src/domain/deployment/changes/changes.ts';
 import { secretsOf } from '../../src/domain/secrets/secretFields.ts';
@@ -14,6 +15,7 @@ import { simulate } from '../../src/simulation/run/simulate.ts';
 import { stringifyWithMaps } from '../../src/util/text/jsonWithMaps.ts';
 import { composeProject } from '../platforms/runtime/clusters.ts';
 import { runCli } from '../support/cli.ts';
+import { writeFiles } from '../support/inputFiles.ts';
 
 const SCRIPT = 'echo tulip > /tmp/f\nexec redis-server --replicaof r1 6379 --masterauth rosebud\n';
 const RESTART = 'kill r3 for 2s';
@@ -95,5 +97,18 @@ test('a password of the user is replaced, even if it is a word of the scripts of
     const deployment = applyChange(scenario.deployment, { name: 'masterauth', value: word }).deployment;
     const stored = withoutSecrets({ scenario: { ...scenario, deployment } }).scenario;
     expect(secretsOf(stored.deployment).sort()).toEqual([own, 'secret-1']);
+  }
+});
+
+test('so is one that the user has put into the .env of a built-in example', () => {
+  const cwd = writeFiles({ 'examples/recommended/.env': 'REDIS_PASSWORD=tulip\n' });
+  for (const path of ['package.json', 'dist', 'examples/recommended'])
+    cpSync(path, join(cwd, path), { recursive: true });
+  symlinkSync(resolve('node_modules'), join(cwd, 'node_modules'));
+  for (const target of ['example:recommended', 'examples/recommended/compose.yaml']) {
+    const args = ['dist/cli.js', 'run', target, '--json', '--fail-on', 'never'];
+    const json = execFileSync(process.execPath, args, { cwd, encoding: 'utf8', stdio: 'pipe' });
+    expect(json).toContain('secret-1');
+    expect(json).not.toContain('tulip');
   }
 });
