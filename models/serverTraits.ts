@@ -45,6 +45,10 @@ export interface ServerTraits {
   readonly alwaysAbortsFailover: boolean;
   /** Sentinel lets the reports of its peers expire only while it marks the master as down itself. */
   readonly keepsOldDownReports: boolean;
+  /** A hello through a server cannot move Sentinel from a healthy master, nor to a server that it has not seen promoted. */
+  readonly limitsRelayedHellos: boolean;
+  /** A replica that has had no link since its start reports -1 as the link's downtime, instead of the Unix time. */
+  readonly reportsMissingLink: boolean;
   /** A Sentinel whose address is taken by a new ID stays a voter, with port 0. */
   readonly keepsReplacedSentinels: boolean;
   /** Sentinel does not resolve a hostname again when it reconnects. */
@@ -86,6 +90,8 @@ export const DEFAULT_TRAITS: ServerTraits = {
   coordinatedFailover: false,
   alwaysAbortsFailover: false,
   keepsOldDownReports: false,
+  limitsRelayedHellos: false,
+  reportsMissingLink: true,
   keepsConnectionsOnAclLoad: false,
   raisesSoftLimit: false,
   keepsReplacedSentinels: false,

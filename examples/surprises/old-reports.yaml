@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: old-reports
 about: >-
-  You might expect quorum 2 to keep one Sentinel from failing over a healthy master. Valkey 9.1 still
+  You might expect quorum 2 to keep one Sentinel from failing over a healthy master. Valkey 9.1.0 still
   counts what its peers reported during the previous outage, so one broken link is enough.
 topology:
-  server: valkey:9.1
+  server: valkey:9.1.0
   redis:
     r1: &data
       - appendonly yes

@@ -1,11 +1,11 @@
 /** Reading INFO (S-INFO-1 to S-INFO-6). */
 import type { NodeInfo, ReplicaSideInfo, Reply } from '../commands.ts';
 import type { Host } from '../process.ts';
-import { createAddress, hostAndPort } from './address.ts';
+import { hostAndPort } from './address.ts';
 import { announce } from './announcing.ts';
 import { wallNow } from './clock.ts';
 import { MASTER, MASTER_REBOOT, SLAVE } from './flags.ts';
-import { createInstance, findByName } from './instances.ts';
+import { createInstance, findReplica } from './instances.ts';
 import { flushConfig } from './persistence.ts';
 import { actOnRole, noteRole } from './roles.ts';
 import type { Instance, SentinelState } from './state.ts';
@@ -40,8 +40,7 @@ function isKnownReplica(
     if (address.ip !== ip || address.port !== port || replica.name !== hostAndPort(state, address)) continue;
     if (!state.announceHostnames || address.hostname === ip) return true;
   }
-  const address = createAddress(state, host, ip, port, false);
-  return address !== null && findByName(state, master.replicaIds, hostAndPort(state, address)) !== null;
+  return findReplica(state, host, master, ip, port) !== null;
 }
 
 /** Replicas are learned from INFO of the configured master, whatever role it reports (S-INFO-4). */

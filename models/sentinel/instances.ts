@@ -37,7 +37,7 @@ function tableFor(state: SentinelState, type: number, master: Instance | null): 
 }
 
 /** The entry of a table with this name (case sensitive), or null. */
-export function findByName(state: SentinelState, table: readonly number[], name: string): Instance | null {
+function findByName(state: SentinelState, table: readonly number[], name: string): Instance | null {
   for (let i = 0; i < table.length; i++) {
     const instance = state.instances[table[i]!]!;
     if (instance.name === name) return instance;
@@ -174,4 +174,16 @@ export function findByAddress(
     if (sameAddress(instance.address, address)) return instance;
   }
   return null;
+}
+
+/** The replica that is listed under the name of this address. Null also if the address does not resolve. */
+export function findReplica(
+  state: SentinelState,
+  host: Host,
+  master: Instance,
+  hostname: string,
+  port: number,
+): Instance | null {
+  const address = createAddress(state, host, hostname, port, false);
+  return address === null ? null : findByName(state, master.replicaIds, hostAndPort(state, address));
 }

@@ -35,7 +35,7 @@ export function noteRole(state: SentinelState, host: Host, instance: Instance, r
 }
 
 /** True if the master is up, reports the master role, and has a recent INFO (S-ROLE-8). */
-function looksSane(state: SentinelState, host: Host, master: Instance): boolean {
+export function looksSane(state: SentinelState, host: Host, master: Instance): boolean {
   if (master.roleReported !== MASTER || (master.flags & (S_DOWN | O_DOWN)) !== 0) return false;
   return wallNow(host) - master.infoRefreshUs < 2 * state.periods.infoMs * 1000;
 }

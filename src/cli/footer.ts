@@ -3,8 +3,12 @@
 import type { Range } from '../../models/random.ts';
 import { SETTINGS } from '../domain/deployment/changes/settingTable.ts';
 import type { TimingDependence } from '../domain/deployment/changes/timingCorners.ts';
-import { isGuessed } from '../domain/deployment/guesses.ts';
-import { formatVersion, SIMULATED_VERSION } from '../domain/deployment/versions/serverVersion.ts';
+import {
+  formatVersion,
+  type ServerVersion,
+  SIMULATED_VERSION,
+} from '../domain/deployment/versions/serverVersion.ts';
+import { isFloating, isNewerThanKnown, newestKnownOf } from '../domain/deployment/versions/versions.ts';
 import type { Scenario } from '../domain/scenario/scenario.ts';
 import type { AssumedClient, Assumptions } from '../experiment/assumptions.ts';
 import { formatBytes, formatExactMs, formatList, formatNumber, pluralize } from '../util/text/format.ts';
@@ -15,15 +19,21 @@ import { withoutTypedOptions } from './typedOptions.ts';
 /** The column at which the text of a labelled row begins. */
 export const LABEL_WIDTH = 9;
 
+const runsAsNewest = (server: ServerVersion): boolean => isNewerThanKnown(server) || isFloating(server);
+
+/** The version that ran, with the one that was asked for if that is another. */
+function serverLabel(server: ServerVersion): string {
+  if (!runsAsNewest(server)) return formatVersion(server);
+  const relation = isNewerThanKnown(server) ? 'nearest to' : 'guessed for';
+  return `${formatVersion(newestKnownOf(server))} (${relation} ${server.version.join('.') || 'latest'})`;
+}
+
 function serverText({ servers, guesses = [] }: Assumptions): string {
-  const stated = servers.filter((server) => !isGuessed(server)).map(formatVersion);
-  const versions = guesses.filter(({ subject }) => subject === 'version' || subject === 'latest');
+  const stated = servers.filter((server) => !server.isGuess).map(serverLabel);
+  const guessed = guesses.flatMap(({ subject, chosen }) => (subject === 'version' ? chosen : []));
   const names = [
-    ...stated.filter((name) => versions.every(({ chosen }) => chosen !== name)),
-    ...versions.map(({ subject, chosen }) => {
-      if (subject === 'latest') return `${chosen} (guessed for latest)`;
-      return `${chosen} (${stated.includes(chosen) ? 'partly guessed' : 'guessed'})`;
-    }),
+    ...stated.filter((name) => !guessed.includes(name)),
+    ...guessed.map((name) => `${name} (${stated.includes(name) ? 'partly guessed' : 'guessed'})`),
   ];
   return names.length === 0 ? formatVersion(SIMULATED_VERSION) : formatList([...new Set(names)]);
 }
@@ -263,7 +273,7 @@ export function nextRow(next: readonly string[]): string[] {
   return withLabelColumn('Next', lines, LABEL_WIDTH);
 }
 
-/** A footer with one line of assumptions. `alsoAssumes` begins with the one that is always shown. */
+/** A footer with one line of assumptions, or more if other versions ran than were asked for. `alsoAssumes` begins with the one that is always shown. */
 export function shortFooterLines({
   assumptions,
   alsoAssumes = [],
@@ -271,17 +281,23 @@ export function shortFooterLines({
   allowIds,
   next,
 }: Footer): string[] {
+  const { servers, clients } = assumptions;
+  const nearest = clients.flatMap(({ library, isNearest }) => (isNearest ? library! : []));
+  const shown = [...(servers.some(runsAsNewest) ? [serverText(assumptions)] : []), ...new Set(nearest)];
   const main = [
     serverText(assumptions),
     ...dnsItems(assumptions),
-    ...clientItems(assumptions.clients, true),
+    ...clientItems(
+      clients.filter(({ isNearest }) => !isNearest),
+      true,
+    ),
     ...zoneItems(assumptions).slice(0, 1),
     ...workloadItems(assumptions, true, 'no data'),
   ];
   const rowOf = (items: readonly string[]): string[] =>
     labelledRow('Assumes', [...items, ...alsoAssumes.slice(0, 1), 'more with --verbose']);
-  const shown: string[] = [];
-  for (const item of main) if (rowOf([...shown, item]).length === 1) shown.push(item);
+  for (const item of main)
+    if (!shown.includes(item) && rowOf([...shown, item]).length === 1) shown.push(item);
   return [
     ...acceptRow(allowIds),
     ...(dependence ? dependenceRow(dependence) : []),

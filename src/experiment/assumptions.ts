@@ -1,6 +1,7 @@
 /** What a result rests on besides the user's files. Every command takes these from here, and prints them. */
 
 import { uniqBy } from 'es-toolkit';
+import { findLibrary } from '../../models/client/libraries/index.ts';
 import { tlsOf } from '../../models/tls.ts';
 import { hasDefaultOptions, libraryLabel } from '../domain/clients/libraryChoice.ts';
 import { type Deployment, isTopology } from '../domain/deployment/deployment.ts';
@@ -18,6 +19,8 @@ import { effectiveWorkloadOf } from '../domain/scenario/snapshotCosts.ts';
 export interface AssumedClient {
   /** The library and its modelled version, such as `ioredis 6.2`. Null for the generic client. */
   readonly library: string | null;
+  /** Set if the version that was asked for is not modelled. */
+  readonly isNearest?: true;
   /** True if the library has options other than its defaults. */
   readonly hasOptions: boolean;
   /** The reply timeout of the generic client. Null for none, and for a library, which has its own. */
@@ -71,6 +74,7 @@ function assumedClient(client: ClientPlan, { deployment, workload }: Scenario): 
   const assumedPasswords = assumedPasswordsOf(client, deployment);
   return {
     library: library === undefined ? null : libraryLabel(library),
+    ...(library !== undefined && !findLibrary(library.like)!.isExact && { isNearest: true }),
     hasOptions: library !== undefined && !hasDefaultOptions(library),
     timeoutMs: library === undefined && timeoutUs !== null ? timeoutUs / 1000 : null,
     writesPerSecond: writeUs === null ? null : 1_000_000 / writeUs,

@@ -4,6 +4,7 @@
  */
 
 import type { RedisDraft, SentinelDraft } from '../domain/deployment/deploymentDraft.ts';
+import { refusesConfigFile, serverHas } from '../domain/deployment/versions/versions.ts';
 import { configPathOf } from '../input/compose/lifecycles.ts';
 import { isSpread } from '../input/compose/parser/swarm.ts';
 import { hostPath, mountOf } from '../platforms/containers/containerFiles.ts';
@@ -18,6 +19,8 @@ export type RewriteLoss =
   /** There is no config file: all options are on the command line. */
   | 'no-file'
   | 'read-only'
+  /** A Sentinel cannot create a file beside its config file. */
+  | 'closed-folder'
   /**
    * The file is a single-file bind mount: it can be written to, but not replaced by a rename as Redis does.
    */
@@ -105,6 +108,8 @@ export function configPersistenceOf(
   // What else a restarted pod keeps is left to the simulation.
   if (inPod !== undefined && node.configFile === 'read-only' && node.kind === 'sentinel')
     return { loss: 'read-only', at: inPod.mount?.at ?? at };
+  const hasClosedFolder = node.kind === 'sentinel' && node.hasClosedFolder && node.configFile !== 'read-only';
+  if (hasClosedFolder && refusesConfigFile(node)) return { loss: 'closed-folder', at };
   // A server that asks the Sentinels for the master on every start does not need to persist its role.
   if (origin === undefined || (node.kind === 'redis' && node.told === 'by-sentinels'))
     return { loss: null, at };
@@ -117,6 +122,7 @@ export function configPersistenceOf(
   if (node.configFile === 'read-only') return { loss: 'read-only', at: mount?.at ?? at };
   if (!isWritableByServer(origin, path, mount)) return { loss: 'not-owned', at: mount?.at ?? at };
   if (node.configFile === 'not-replaceable') return { loss: 'mounted-alone', at: mount?.at ?? at };
+  if (hasClosedFolder && serverHas(node.server, 'rewritesByRename')) return { loss: 'closed-folder', at };
   if (origin.keepsFile !== false) return { loss: null, at };
   return { loss: 'written-anew', at };
 }

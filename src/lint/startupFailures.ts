@@ -1,6 +1,7 @@
 /** Determines which nodes fail to start, and the outage that their absence causes. */
 
 import type { RedisDraft, SentinelDraft } from '../domain/deployment/deploymentDraft.ts';
+import { refusesConfigFile } from '../domain/deployment/versions/versions.ts';
 import type { Diagnostic, Position } from '../util/parsing/diagnostic.ts';
 import { UNSUPPORTED_RULE } from '../util/parsing/problems.ts';
 import { type FindingFault, faultRelyingOnReplicas, faultRelyingOnSentinels } from './findingFault.ts';
@@ -33,7 +34,7 @@ export function nodesConfiguredAt({ draft }: LintContext, at: Position): readonl
  * if an error cannot be attributed to a node.
  */
 export function findNodesFailingToStart(context: LintContext): readonly string[] | null {
-  const readOnly = context.draft.sentinels.filter(({ node }) => node.configFile === 'read-only').map(nameOf);
+  const readOnly = context.draft.sentinels.filter(({ node }) => refusesConfigFile(node)).map(nameOf);
   const blocked = [...context.draft.redis, ...context.draft.sentinels]
     .filter(({ node }) => node.neverStarts)
     .map(nameOf);

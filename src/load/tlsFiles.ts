@@ -11,6 +11,7 @@ import { directivePosition } from '../lint/lintContext.ts';
 import { entryOf, mountOf, readFile, unlessFileError } from '../platforms/containers/containerFiles.ts';
 import { readText } from '../util/parsing/readFiles.ts';
 import { expiryDayOf } from './certificateExpiry.ts';
+import { withCertificateNames } from './certificateNames.ts';
 
 const CA_DIRECTIVES = ['tls-ca-cert-file', 'tls-ca-cert-dir'];
 const FILE_DIRECTIVES = ['tls-cert-file', 'tls-key-file', ...CA_DIRECTIVES];
@@ -92,18 +93,31 @@ function textBeside(configFile: string, path: string): string {
   return opened.find((each) => 'text' in each)?.text ?? '';
 }
 
+/** Any other text if the file is unknown. */
+function certificateText(
+  each: NodeDraft,
+  directive: string,
+  draft: DeploymentDraft,
+  origins: ReadonlyMap<string, NodeOrigin> | undefined,
+): string {
+  if ((origins ?? draft.containerSetup) !== undefined)
+    return identityOf(each, directive, draft, origins) ?? '';
+  return textBeside(directivePosition(each, directive).file, argumentOf(each, directive));
+}
+
 function reportExpiry(
   nodes: readonly NodeDraft[],
   draft: DeploymentDraft,
   origins: ReadonlyMap<string, NodeOrigin> | undefined,
 ): void {
-  const hasContainers = (origins ?? draft.containerSetup) !== undefined;
   for (const each of nodes)
     for (const directive of ['tls-cert-file', 'tls-client-cert-file', 'tls-ca-cert-file']) {
       const [path, at] = [argumentOf(each, directive), directivePosition(each, directive)];
       if (path === '') continue;
-      const text = hasContainers ? identityOf(each, directive, draft, origins) : textBeside(at.file, path);
-      const day = expiryDayOf(text ?? '', CA_DIRECTIVES.includes(directive));
+      const day = expiryDayOf(
+        certificateText(each, directive, draft, origins),
+        CA_DIRECTIVES.includes(directive),
+      );
       if (day === null) continue;
       addNotChecked(
         draft.problems,
@@ -166,7 +180,7 @@ export function withTlsFilesChecked(
       .slice(0, all.indexOf(each))
       .filter(({ node }) => nodesOnSameMachine(each.node.name, draft.wiring).includes(node.name));
   return withBlockedStarts(
-    draft,
+    withCertificateNames(draft, (each) => certificateText(each, 'tls-cert-file', draft, origins)),
     nodes.flatMap((each) => blockedStartOf(each, earlierNeighboursOf(each))),
   );
 }

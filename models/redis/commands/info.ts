@@ -99,7 +99,7 @@ function replicaSide(state: RedisState, now: number): ReplicaSideInfo {
     master_sync_in_progress: link.phase === 'transfer',
     slave_read_repl_offset: offset,
     slave_repl_offset: offset,
-    master_link_down_since_seconds: up ? null : downSinceSeconds(link.downSinceSec, now),
+    master_link_down_since_seconds: up ? null : downSinceSeconds(state, now),
     slave_priority: config.replicaPriority,
     slave_read_only: config.replicaReadOnly,
     replica_announced: config.replicaAnnounced,
@@ -112,7 +112,7 @@ function appliedOffset(state: RedisState): number {
   return state.link.cached === null ? 1 : state.link.cached.offset;
 }
 
-/** The `master_link_down_since_seconds` of INFO. It is -1 if the link was never lost (R-CACHE-2). */
-function downSinceSeconds(sinceSec: number, now: number): number {
-  return sinceSec === 0 ? -1 : now - sinceSec;
+/** The `master_link_down_since_seconds` of INFO. Since Redis 6.2.2, it is -1 if the link was never lost (R-CACHE-2). */
+function downSinceSeconds({ link, traits }: RedisState, now: number): number {
+  return link.downSinceSec === 0 && traits.reportsMissingLink ? -1 : now - link.downSinceSec;
 }

@@ -1,7 +1,7 @@
 /** The names of the directives that not every version has. */
 
 export interface VersionRow {
-  /** The first version of each product with the names. Empty if it has none. */
+  /** The first version of each product with the names. Empty if it has none. A list begins with backports. */
   readonly redis: string;
   readonly valkey: string;
   /** The first Redis version that no longer supports the row's names. */
@@ -75,12 +75,23 @@ export const DIRECTIVES_BY_VERSION: readonly VersionRow[] = [
     valkey: '',
     words: 'cluster-compatibility-sample-ratio repl-rdb-channel replica-full-sync-buffer-limit',
   },
-  { redis: '8.2', valkey: '8.0', words: 'cluster-slot-stats-enabled' },
-  { redis: '8.2', valkey: '', words: 'vset-force-single-threaded-execution' },
+  { redis: '8.2', valkey: '8.0', words: 'cluster-slot-stats-enabled prefetch-batch-max-size' },
+  {
+    redis: '8.2',
+    valkey: '',
+    words: 'lazyexpire-nested-arbitrary-keys vset-force-single-threaded-execution',
+  },
+  {
+    redis: '6.2.20, 7.2.11, 7.4.6, 8.0.4, 8.2.2',
+    valkey: '7.2.11, 8.0.6, 8.1.4',
+    words: 'lua-enable-deprecated-api',
+  },
+  { redis: '8.2.10, 8.4.7, 8.6.7, 8.8.3, 8.10.2', valkey: '', words: 'cluster-bus-port-protected-mode' },
   {
     redis: '8.4',
     valkey: '',
     words: `aof-load-corrupt-tail-max-size cluster-slot-migration-handoff-max-lag-bytes
+      cluster-slot-migration-max-archived-tasks cluster-slot-migration-sync-buffer-drain-timeout
       cluster-slot-migration-write-pause-timeout lookahead`,
   },
   { redis: '8.6', valkey: '', words: 'key-memory-histograms stream-idmp-duration stream-idmp-maxsize' },
@@ -95,15 +106,25 @@ export const DIRECTIVES_BY_VERSION: readonly VersionRow[] = [
     redis: '8.10',
     valkey: '',
     words: `hash-max-template-entries hash-min-template-entries hash-rdb-load-max-template-entries
-      hash-rdb-load-min-template-entries hash-rdb-load-template-disassembly-threshold`,
+      hash-rdb-load-min-template-entries hash-rdb-load-template-disassembly-threshold backup-sealed-ttl backupdirname
+      preload-file repl-compression-max-latency tls-expected-peer-name`,
   },
+  { redis: '8.10', valkey: '9.2', words: 'repl-compression' },
+  {
+    redis: '8.12',
+    valkey: '',
+    words:
+      'bitmap-default-roaring config-rewrite-source-aware io-threads-client-types off-cpu-tracking stream-stats',
+  },
+  { redis: '8.12', valkey: '9.2.2', words: 'tls-groups' },
+  { redis: '', valkey: '7.2.11, 8.0.6, 8.1.4', words: 'lua-enable-insecure-api' },
   { redis: '6.0', valkey: '', until: '7.0', words: 'gopher-enabled' },
   {
     redis: '',
     valkey: '8.0',
     words: `availability-zone cluster-announce-client-ipv4 cluster-announce-client-ipv6 cluster-blacklist-ttl debug-context
       dual-channel-replication-enabled enable-debug-assert events-per-io-thread extended-redis-compatibility
-      prefetch-batch-max-size primaryauth primaryuser unixsocketgroup`,
+      primaryauth primaryuser unixsocketgroup`,
   },
   {
     redis: '',
@@ -117,8 +138,20 @@ export const DIRECTIVES_BY_VERSION: readonly VersionRow[] = [
     redis: '',
     valkey: '9.0',
     words: `cluster-announce-client-port cluster-announce-client-tls-port cluster-databases
-      cluster-slot-migration-log-max-len hash-seed mptcp repl-mptcp slot-migration-max-failover-repl-bytes`,
+      cluster-slot-migration-log-max-len hash-seed mptcp repl-mptcp slot-migration-max-failover-repl-bytes
+      min-io-threads-avoid-copy-reply min-string-size-avoid-copy-reply min-string-size-avoid-copy-reply-threaded`,
   },
-  { redis: '', valkey: '9.1', words: 'cluster-config-save-behavior tls-auto-reload-interval' },
-  { redis: '', valkey: '9.2', words: 'forkless-infrastructure-enabled forkless-policy' },
+  {
+    redis: '',
+    valkey: '9.1',
+    words:
+      'cluster-config-save-behavior cluster-message-gossip-perc io-threads-always-active tls-auto-reload-interval',
+  },
+  {
+    redis: '',
+    valkey: '9.2',
+    words: `cluster-replica-priority forkless-infrastructure-enabled forkless-policy hotkeys-sampling-percentage
+      hotkeys-top-k hotkeys-window-seconds maxclients-reserved maxmemory-scripts priority-preemptive-poll-interval-us
+      priority-subnets repl-throttling-enabled tls-alt-cert-file tls-alt-key-file tls-alt-key-file-pass`,
+  },
 ];

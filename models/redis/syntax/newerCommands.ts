@@ -28,16 +28,27 @@ export const NEWER_COMMANDS: readonly (FirstVersion & { readonly words: string }
   },
   { redis: '8.0', valkey: '9.1', words: 'hgetdel' },
   { redis: '8.2', valkey: '8.0', words: 'cluster|slot-stats' },
-  { redis: '8.2', valkey: '', words: 'vismember xackdel xdelex' },
+  { redis: '8.2', valkey: '', words: 'vismember' },
+  { redis: '8.2', valkey: '9.2', words: 'xackdel xdelex' },
   { redis: '8.4', valkey: '9.0', words: 'cluster|syncslots' },
   { redis: '8.4', valkey: '9.1', words: 'msetex' },
-  { redis: '8.4', valkey: '', words: 'cluster|migration delex digest trimslots vrange' },
-  { redis: '8.6', valkey: '', words: 'hotkeys xcfgset xidmprecord' },
+  { redis: '8.4', valkey: '', words: 'cluster|migration digest trimslots vrange' },
+  { redis: '8.4', valkey: '9.2', words: 'delex' },
+  { redis: '8.6', valkey: '', words: 'xcfgset xidmprecord' },
+  { redis: '8.6', valkey: '9.2', words: 'hotkeys' },
+  { redis: '8.8', valkey: '9.2', words: 'increx' },
   {
     redis: '8.8',
     valkey: '',
     words: `@array arcount ardel ardelrange arget argetrange argrep arinfo arinsert arlastitems arlen armget armset arnext
-      arop arring arscan arseek arset increx xnack`,
+      arop arring arscan arseek arset xnack`,
+  },
+  { redis: '8.10', valkey: '', words: 'backup blmovem himport lmovem sdiffcard sunioncard' },
+  {
+    redis: '8.12',
+    valkey: '',
+    words: `bitrangeintarray bless bzmove saddex sexpire sexpireat sexpiretime spersist spexpire spexpireat spexpiretime
+      spttl sttl zmove zmovemember`,
   },
   { redis: '', valkey: '8.0', words: 'client|capa script|show sentinel|primaries sentinel|primary' },
   { redis: '', valkey: '8.0', words: 'sentinel|get-primary-addr-by-name sentinel|is-primary-down-by-addr' },
@@ -48,6 +59,12 @@ export const NEWER_COMMANDS: readonly (FirstVersion & { readonly words: string }
     words: `cluster|cancelslotmigrations cluster|flushslot cluster|getslotmigrations cluster|migrateslots delifeq`,
   },
   { redis: '', valkey: '9.1', words: 'clusterscan' },
+  {
+    redis: '',
+    valkey: '9.2',
+    words: `acl|delrole acl|digest acl|getrole acl|roles acl|setrole config|info @pathhash phdel phget phgetall phmget
+      phmset phpathcount phpathdel phpathexists phpathscan phprefixes phscan phset`,
+  },
 ];
 
 /** The commands of the modules that are bundled with Redis 8. */

@@ -57,7 +57,7 @@ export function acceptClient(state: SentinelState, host: Host, connection: Conne
 function publish(state: SentinelState, host: Host, channel: string, payload: Payload): Reply {
   if (channel !== HELLO_CHANNEL) return ONLY_HELLO;
   const hello = typeof payload === 'string' ? parseHello(payload) : payload;
-  if (hello !== null) processHello(state, host, hello);
+  if (hello !== null) processHello(state, host, hello, 'direct');
   return ONE;
 }
 

@@ -172,8 +172,12 @@ export const epochsGrow = defineProperty({
     sentinels.on('+promoted-slave', (_, { master }) =>
       floors.set(master, { current: 0, config: master.attemptEpoch }),
     );
-    for (const { helloHandlers } of sentinelRecordsOf(scope))
-      helloHandlers.push((hello, master) => master.peerIds.has(hello.sentinelRunId) && raise(master, hello));
+    for (const { helloHandlers, traits } of sentinelRecordsOf(scope))
+      helloHandlers.push((hello, master) => {
+        if (!master.peerIds.has(hello.sentinelRunId)) return;
+        // Such a Sentinel may ignore the configuration in a hello through a server (S-HELLO-15).
+        raise(master, traits.limitsRelayedHellos ? { ...hello, masterConfigEpoch: 0 } : hello);
+      });
     onSentinelMessage(scope, 'sent', ['PUBLISH'], (message, { node, masters, epoch }) => {
       const hello = helloIn(message);
       const master = hello && masters.get(hello.masterName);

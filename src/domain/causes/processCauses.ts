@@ -128,7 +128,7 @@ export const sentinelConfigNotWritable: Cause = {
   id: 'sentinel-config-not-writable',
   title: 'Sentinel cannot write its configuration file',
   meaning:
-    'It exits if the file is read-only at its start. Otherwise it still fails over, but forgets its state at a restart.',
+    'It exits if the file is read-only at its start, or from Valkey 9.2 on its folder. Otherwise it still fails over, but forgets its state at a restart.',
   fix: 'Give Sentinel a copy of the file in a folder that its user owns (chown). Mount the folder, not the file.',
 };
 

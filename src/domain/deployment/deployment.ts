@@ -105,11 +105,26 @@ export interface RedisNode extends ServerResources {
   readonly lines?: DirectivePositions;
 }
 
+/** A node whose certificate is not known to have the name that another node expects. */
+export interface UnnamedPeer {
+  readonly name: string;
+  /** Such as "its IP address". */
+  readonly wanted: string;
+  /** False if the name is that of `tls-expected-peer-name`. */
+  readonly isAddress: boolean;
+  readonly isRead: boolean;
+  readonly at: Position;
+}
+
 export interface SentinelNode {
   readonly kind: 'sentinel';
   readonly name: string;
   readonly config: SentinelConfig;
   readonly configFile: FileMount;
+  /** Set if it cannot create a file beside its config file. */
+  readonly hasClosedFolder?: true;
+  /** It matters only on a version that checks the names in a certificate. */
+  readonly unnamedPeer?: UnnamedPeer;
   /** Set if the process never runs, for example because a `depends_on` is never met. */
   readonly neverStarts?: true;
   readonly server?: ServerVersion;

@@ -18,7 +18,7 @@ const OTHER_VERSIONS = ['redis:6.2', 'redis:6.0', 'redis:8.8'];
 
 const asChange = (value: string): StatedChoice => ({ change: [{ name: 'server', value }] });
 
-export const isGuessed = ({ isGuess, version }: ServerVersion): boolean => isGuess ?? version.length === 0;
+const isGuessed = ({ isGuess, version }: ServerVersion): boolean => isGuess ?? version.length === 0;
 
 /** They follow from the nodes, whose version a change can state. */
 function versionGuessesOf(nodes: GuessedNodes): Guess[] {

@@ -37,7 +37,9 @@ Sentinel new configuration saved on disk
 Sentinel configuration saved on disk
 Sentinel is now ready to exit, bye bye...
 Sentinel config file {file}
+Sentinel config dir {file}
 is not writable
+cannot be synced
 Sentinel needs config file on disk to save state. Exiting...
 Sentinel started without a config file. Exiting...`;
 

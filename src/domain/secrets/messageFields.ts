@@ -12,7 +12,7 @@ export interface MessageSlot {
 
 /** The events of Sentinel that the model does not have. */
 const OTHER_EVENT =
-  /^(?:-dup-sentinel|[+-]script-child|\+failover-detected|-slave-restart-as-master|\+redirect-to-master|-failover-abort-(?:master-is-back|x-sdown)|\+failover-(?:triggered|takeover|state-(?:wait-start|send-failover)))$/;
+  /^(?:-dup-sentinel|-tls-identity-mismatch|[+-]script-child|\+failover-detected|-slave-restart-as-master|\+redirect-to-master|-failover-abort-(?:master-is-back|x-sdown)|\+failover-(?:triggered|takeover|state-(?:wait-start|send-failover)))$/;
 
 /** Those who paste a log put `<ip>`, `***` or `x.x.x.x` in the place of a name. A URL with a login is no name. */
 const NAME = /[\p{L}\p{N}_.:%*<>{}$[\]-]*(?![^\s',)])/u;

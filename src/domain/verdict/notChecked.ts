@@ -16,6 +16,7 @@ import {
   SETUP_FILE_ITEM,
 } from '../deployment/coverage.ts';
 import type { Deployment } from '../deployment/deployment.ts';
+import { uncheckedVersionsOf } from '../deployment/versions/uncheckedVersions.ts';
 import { LOGIN_ITEM } from '../liveState/snapshot.ts';
 import type { ClientPlan, Scenario } from '../scenario/scenario.ts';
 import { OTHER_VALUES } from './otherValues.ts';
@@ -37,9 +38,9 @@ export const ASSUMED_AWAY_RULES: readonly string[] = [
   'one-machine',
 ];
 
-/** The notes from loading, and those on the current directives, without the items that the user allows. */
+/** The notes from loading, and those on the current versions and directives, without the items that the user allows. */
 export const loadNotesOf = memoize((deployment: Deployment): readonly Diagnostic[] =>
-  [...deployment.notes, ...uncheckedDirectivesOf(deployment)].filter(
+  [...deployment.notes, ...uncheckedVersionsOf(deployment), ...uncheckedDirectivesOf(deployment)].filter(
     ({ notChecked }) => notChecked === undefined || !allowsNotChecked(deployment, notChecked),
   ),
 );

@@ -10,7 +10,7 @@ import { faultTargetsOf, pickWrapping } from './faultTargets.ts';
 import { pickSetting, SENTINEL_VALUES, SERVER_FILE_VALUES, SERVER_VALUES } from './settingValues.ts';
 import { commonDeploymentOf, type TopologyConstraints } from './topologies.ts';
 
-/** Besides the default. Valkey 9.1 and later violate `odown-needs-quorum` (examples/surprises/old-reports.yaml). */
+/** Besides the default. Valkey 9.1.0 to 9.1.3 violate `odown-needs-quorum` (examples/surprises/old-reports.yaml). */
 const VERSIONS = [
   ...['7.2', '6.2', '7.4', '8.0', '8.2', '8.4', '8.6', '8.8', '8.10'].map((series) => `redis:${series}`),
   ...['7.2', '8.0', '8.1', '9.0'].map((series) => `valkey:${series}`),

@@ -33,17 +33,21 @@ const ERROR_TEXTS: Readonly<Partial<Record<FileErrorCode, string>>> = {
 const WRITABLE_PATH = /^\/(?:tmp|var\/tmp|dev|data|bitnami|opt\/bitnami)(?:\/|$)/;
 
 /**
- * Whether the server's user lacks write permission for `path`. In the official images that user owns only
- * /data.
+ * Whether the server's user lacks write permission for `path`, unless a script grants it. In the official images that user
+ * owns only /data.
  */
-export function isWriteDenied({ files, isRoot, owned }: StartedServer, image: Image, path: string): boolean {
+export function belongsToRoot({ files, isRoot, owned }: StartedServer, path: string): boolean {
   const mount = mountOf(files, path);
   const isWritable =
     posix.dirname(path).startsWith(owned ?? '/data') ||
     WRITABLE_PATH.test(path) ||
     files.written.has(posix.dirname(path));
   const isRootOwned = mount === undefined || mount.isRootOwned === true;
-  return !isRoot && !isWritable && isRootOwned && !/\bch(?:own|mod)\b/.test(runStepsText(image));
+  return !isRoot && !isWritable && isRootOwned;
+}
+
+export function isWriteDenied(server: StartedServer, image: Image, path: string): boolean {
+  return belongsToRoot(server, path) && !/\bch(?:own|mod)\b/.test(runStepsText(image));
 }
 
 /** The reason why a file cannot be created at `path`. Null if it can. */

@@ -108,7 +108,7 @@ export function nodesOf(
   const positions = { file, folder, commandAt, variableAt: variableLocator(service, image) };
   const nodes = start.servers.map((server, index) => {
     const nodeProblems: Diagnostic[] = [];
-    const source = { service, image, project, server, positions };
+    const source = { service, image, project, server, command: container.call.words, positions };
     const whyMayExist = (path: string) => whyPathMayExist(source, server.files, path);
     const resourcesOf = (path: string) =>
       serviceResources(service, mountOf(server.files, path), start, server);

@@ -31,6 +31,7 @@ import {
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { readAsIntended } from '../conf/intendedLines.ts';
+import { hasClosedFolder } from './closedFolder.ts';
 import type { ComposeService } from './composeProject.ts';
 import { reportUnusablePaths } from './configPathChecks.ts';
 import { findCompatibleServer } from './serverHeuristics.ts';
@@ -41,6 +42,8 @@ export interface ServerSource {
   readonly service: Pick<ComposeService, 'name' | 'image' | 'at' | 'stopGraceMs'>;
   readonly image: Image;
   readonly server: StartedServer;
+  /** The words with which the container starts. */
+  readonly command: readonly string[];
   readonly positions: DiagnosticContext;
   /** Why the real container may have a path that the emulated one lacks, as a clause. Null if it cannot. */
   readonly whyMayExist?: (path: string) => string | null;
@@ -179,10 +182,12 @@ function reportNoFile({ positions }: ServerSource, problems: Problems): void {
 }
 
 function sentinelOf(
-  { server }: ServerSource,
+  { server, image, command }: ServerSource,
   { lines, ...rest }: NodeInput,
+  configPath: string,
   problems: Problems,
 ): UnnamedNode {
+  const folder = hasClosedFolder(server, image, configPath, command) && { hasClosedFolder: true as const };
   const { config: read, places } = readAsIntended(lines, problems, (each, all) =>
     readNamingVersion(rest.server, all, (found, version) => readSentinelLines(each, found, version)),
   );
@@ -191,7 +196,7 @@ function sentinelOf(
     kind: 'sentinel',
     port: config.port,
     announced: config.announceIp,
-    named: (name) => ({ node: { kind: 'sentinel', name, config, ...rest }, places }),
+    named: (name) => ({ node: { kind: 'sentinel', name, config, ...rest, ...folder }, places }),
   };
 }
 
@@ -252,5 +257,7 @@ export function nodeOf(source: ServerSource, problems: Problems): UnnamedNode | 
     stopGraceMs: service.stopGraceMs,
   };
   reportUnusablePaths(input.lines, server, source.image, source.whyMayExist ?? (() => null), problems);
-  return call.kind === 'redis' ? redisOf(source, input, problems) : sentinelOf(source, input, problems);
+  return call.kind === 'redis'
+    ? redisOf(source, input, problems)
+    : sentinelOf(source, input, call.configPath!, problems);
 }

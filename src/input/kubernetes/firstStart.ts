@@ -117,7 +117,7 @@ function readNode(
   };
   reportUncheckedVariables(image, Object.entries(definition.environment), () => definition.at, problems);
   const resourcesOf = (path: string) => serverResourcesOf(container, path, pod, manifests);
-  return nodeOf({ service, image, server, positions, resourcesOf }, problems);
+  return nodeOf({ service, image, server, command: definition.command, positions, resourcesOf }, problems);
 }
 
 /** A pod's first server, or else its first Sentinel, has the pod's name. */

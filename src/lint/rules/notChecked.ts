@@ -1,6 +1,7 @@
 import { NOT_CHECKED_RULE, notCheckedId } from '../../domain/deployment/allowedRules.ts';
 import { uncheckedDirectivesOf } from '../../domain/deployment/config/uncheckedDirectives.ts';
 import { directivePositionsOf } from '../../domain/deployment/deploymentDraft.ts';
+import { uncheckedVersionsOf } from '../../domain/deployment/versions/uncheckedVersions.ts';
 import { addVersionNotes } from '../../domain/deployment/versions/versionNote.ts';
 import { needsValue } from '../../domain/verdict/notChecked.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
@@ -18,7 +19,8 @@ export function uncheckedNotesOf(context: LintContext): readonly Diagnostic[] {
   const redis = draft.redis.map(({ node, places }) =>
     draft.isTopology ? node : { ...node, lines: directivePositionsOf(places) },
   );
-  const all = [...problems, ...uncheckedDirectivesOf({ ...deploymentOf(context), redis })];
+  const deployment = { ...deploymentOf(context), redis };
+  const all = [...problems, ...uncheckedVersionsOf(deployment), ...uncheckedDirectivesOf(deployment)];
   return uniqueDiagnostics(all.filter((each) => each.notChecked !== undefined));
 }
 

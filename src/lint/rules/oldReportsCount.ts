@@ -1,13 +1,13 @@
-import { assumedVersionNote } from '../../domain/deployment/versions/assumedVersion.ts';
+import { formatVersion } from '../../domain/deployment/versions/serverVersion.ts';
 import { serverHas } from '../../domain/deployment/versions/versions.ts';
 import type { StaticRule } from '../rule.ts';
 
 export const oldReportsCount: StaticRule = {
   id: 'old-down-reports-count',
   severity: 'warning',
-  when: 'A Sentinel runs Valkey 9.1 or later, with a quorum above 1.',
+  when: 'A Sentinel runs Valkey 9.1.0 to 9.1.3, with a quorum above 1.',
   costs: 'After one outage, a single partitioned Sentinel can cause a false failover.',
-  fix: 'Run the Sentinels on Valkey 9.0, or restart them one at a time after each outage of the master. Keep the servers on 9.1 if they use dual-channel replication: on 9.0, Sentinel can list a replica twice.',
+  fix: 'Run the Sentinels on Valkey 9.1.4 or later.',
   source: 'sentinelAskPrimaryStateToOtherSentinels; S-ASK-2',
   notSimulated: 'depends-on-load',
   find: ({ draft }) =>
@@ -20,7 +20,7 @@ export const oldReportsCount: StaticRule = {
       .slice(0, 1)
       .map(({ node }) => ({
         at: node.at,
-        message: `On Valkey 9.1.0, reports from an earlier outage still count towards the quorum.`,
-        detail: `One Sentinel that cannot reach a healthy master can then replace it, which loses writes. The first release with the fix is not known.${assumedVersionNote(node)}`,
+        message: `On ${formatVersion(node.server!)}, reports from an earlier outage still count towards the quorum.`,
+        detail: 'One Sentinel that cannot reach a healthy master can then replace it, which loses writes.',
       })),
 };

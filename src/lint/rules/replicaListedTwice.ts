@@ -43,10 +43,10 @@ function announcesOtherHost(
 export const replicaListedTwice: StaticRule = {
   id: 'replica-listed-twice',
   severity: 'warning',
-  when: 'Valkey 8.0 to 9.0 uses dual-channel replication, and Sentinel knows a server by another host than its own IP.',
+  when: 'Valkey before 8.0.14, 8.1.13 or 9.0.5 uses dual-channel replication, and Sentinel knows a server by another host than its own IP.',
   costs: 'A failover can make the new master a replica of itself, which stops writes.',
   outcome: 'writes-stop',
-  fix: `Set dual-channel-replication-enabled no, or run the servers on Valkey 9.1. Then run ${withNames(stepsText(RESET_SENTINELS))}.`,
+  fix: `Set dual-channel-replication-enabled no, or run the servers on the latest patch release of their series. Then run ${withNames(stepsText(RESET_SENTINELS))}.`,
   source: 'dualChannelReplHandleHandshake; https://github.com/valkey-io/valkey/pull/2846',
   notSimulated: 'not-simulated',
   find: (context) =>

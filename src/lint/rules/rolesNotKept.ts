@@ -11,6 +11,7 @@ const LOSS_DESCRIPTIONS: Readonly<Record<RewriteLoss, string>> = {
   'read-only': 'Redis cannot persist its role, because its config file is mounted read-only',
   'mounted-alone': 'Redis cannot persist its role, because its config file is a single-file bind mount',
   'not-owned': 'Redis cannot persist its role, because its config file belongs to another user',
+  'closed-folder': 'Redis cannot persist its role, because it cannot write to the folder of its config file',
 };
 
 const FIX = "Keep each server's config in a writable volume, and copy it there on first start only.";

@@ -1,4 +1,5 @@
 import { sentinelConfigNotWritable as sentinelConfigNotWritableCause } from '../../domain/causes/processCauses.ts';
+import { refusesConfigFile } from '../../domain/deployment/versions/versions.ts';
 import { formatList } from '../../util/text/format.ts';
 import { configPersistenceOf, type RewriteLoss } from '../configPersistence.ts';
 import { faultRelyingOnSentinels } from '../findingFault.ts';
@@ -13,16 +14,15 @@ const POD_FIX = 'Copy the file to an emptyDir in an init container, and start Se
 export const sentinelConfigNotWritable: SimulatedRule = {
   id: 'sentinel-config-not-writable',
   severity: 'error',
-  when: "Sentinel's config file is read-only, or belongs to another user.",
+  when: "Sentinel's config file is read-only, or belongs to another user. From Valkey 9.2 on, its folder counts too.",
   costs: 'Sentinel exits at startup.',
   cause: sentinelConfigNotWritableCause,
   repairs: ['sentinel-config-volumes'],
   source: 'sentinelCheckConfigFile; S-PERSIST-8; docker-entrypoint.sh of the official image',
   find: (context) => {
-    const files = context.draft.sentinels.map((sentinel) => ({
-      sentinel,
-      ...configPersistenceOf(context, sentinel),
-    }));
+    const files = context.draft.sentinels
+      .map((sentinel) => ({ sentinel, ...configPersistenceOf(context, sentinel) }))
+      .filter(({ sentinel, loss }) => loss !== 'closed-folder' || refusesConfigFile(sentinel.node));
     const isInConfigVolume = files.some(
       ({ sentinel }) => podConfigFile(context, sentinel)?.kind === 'config',
     );
@@ -35,7 +35,7 @@ export const sentinelConfigNotWritable: SimulatedRule = {
         {
           at: affected[0]!.at,
           severity,
-          preventsSimulation: loss === 'read-only',
+          preventsSimulation: loss !== 'not-owned',
           ...(context.draft.kubernetes && { fix: POD_FIX }),
           message: `${why}.`,
           detail: `Sentinel must be able to write it, so ${formatList(names)} ${exits}.`,
@@ -51,6 +51,11 @@ export const sentinelConfigNotWritable: SimulatedRule = {
         'read-only',
         'error',
         isInConfigVolume ? IN_CONFIG_VOLUME : 'The Sentinel config file is mounted read-only',
+      ),
+      ...hitsFor(
+        'closed-folder',
+        'error',
+        'From Valkey 9.2 on, the folder of the Sentinel config file must be writable, and it is not',
       ),
       ...hitsFor(
         'not-owned',

@@ -23,7 +23,7 @@ import type { ContainerSetup } from '../../domain/deployment/platforms/container
 import { inClusterEndpoint } from '../../domain/deployment/platforms/pods.ts';
 import { proxyNamed } from '../../domain/deployment/platforms/proxy.ts';
 import { moduleSpecOf } from '../../domain/deployment/versions/addedModules.ts';
-import { serverTraitsOf, traitsOf } from '../../domain/deployment/versions/versions.ts';
+import { refusesConfigFile, serverTraitsOf, traitsOf } from '../../domain/deployment/versions/versions.ts';
 import {
   sentinelCredentialsOf,
   sentinelsOf,
@@ -117,7 +117,7 @@ const sentinelSpecsOf = memoize(
     const specOf = (node: SentinelNode): Omit<SentinelSpec, 'literalTicks'> => ({
       config: sentinelConfig(node, addressOf),
       traits: traitsOf(node.server),
-      configFile: node.configFile,
+      configFile: refusesConfigFile(node) ? 'read-only' : node.configFile,
       machine: DEFAULT_MACHINE,
     });
     return new Map(scenario.deployment.sentinels.map((node) => [node.name, specOf(node)]));

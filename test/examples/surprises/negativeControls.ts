@@ -119,8 +119,8 @@ export const NEGATIVE_CONTROLS: Readonly<Record<string, NegativeControl>> = {
   },
   'old-reports': {
     change: 'Valkey 9.0',
-    from: 'valkey:9.1',
-    to: 'valkey:9.0',
+    from: 'valkey:9.1.0',
+    to: 'valkey:9.1.4',
     breaks: ['failovers at least 1'],
   },
   'one-replica-too-many': {

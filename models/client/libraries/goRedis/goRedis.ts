@@ -139,7 +139,7 @@ function onIdleConnectionLost({ master, sentinelPool }: GoRedisState, connection
 }
 
 export const goRedis: Library<GoRedisState> = {
-  versions: { '9.17': OPTIONS_9_17, '9.22': OPTIONS },
+  versions: { '9.17': OPTIONS_9_17, '9.22': OPTIONS, '9.24': OPTIONS },
   bareVersion: '9.22',
   create: createState,
 

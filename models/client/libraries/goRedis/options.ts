@@ -79,13 +79,22 @@ export interface VersionBehaviour {
    * times out, and the last attempt is also followed by a pause.
    */
   readonly hasTotalDialTimeout: boolean;
+  /** If false, a query of a Sentinel ends once all attempts of its dial have failed, whatever `MaxRetries` is. */
+  readonly redialsSentinel: boolean;
   /** Error replies after which a command is retried. */
   readonly retryableErrors: readonly string[];
 }
 
 const RETRYABLE_ERRORS = ['LOADING', 'READONLY', 'MASTERDOWN', 'CLUSTERDOWN', 'TRYAGAIN'];
 
+const BEHAVIOUR_9_22: VersionBehaviour = {
+  hasTotalDialTimeout: false,
+  redialsSentinel: true,
+  retryableErrors: [...RETRYABLE_ERRORS, 'NOREPLICAS'],
+};
+
 export const VERSION_BEHAVIOURS: Readonly<Record<string, VersionBehaviour>> = {
-  '9.17': { hasTotalDialTimeout: true, retryableErrors: RETRYABLE_ERRORS },
-  '9.22': { hasTotalDialTimeout: false, retryableErrors: [...RETRYABLE_ERRORS, 'NOREPLICAS'] },
+  '9.17': { hasTotalDialTimeout: true, redialsSentinel: true, retryableErrors: RETRYABLE_ERRORS },
+  '9.22': BEHAVIOUR_9_22,
+  '9.24': { ...BEHAVIOUR_9_22, redialsSentinel: false },
 };

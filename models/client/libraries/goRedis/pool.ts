@@ -183,7 +183,9 @@ function onDialFailed(client: GoRedisClient, host: Host, dial: Dial): void {
   removeDial(client, dial);
   if (++pool.failedDials === state.options.PoolSize && !pool.isClosed)
     startDial(client, host, pool, 'probe', null);
-  if (call !== null) state.deferredSteps.push({ kind: 'fail', call, failure: pool.lastFailure });
+  const endsCall = pool.sentinel !== null && !state.behaviour.redialsSentinel;
+  const failure = endsCall ? { ...pool.lastFailure, isFinal: true } : pool.lastFailure;
+  if (call !== null) state.deferredSteps.push({ kind: 'fail', call, failure });
   releaseSlot(client, pool);
 }
 

@@ -25,8 +25,9 @@ const KEEP_ALIVE_OF_8: KeepAlive = { idleUs: 30_000_000, intervalUs: 5_000_000, 
 
 function defaultSentinelRetry({ retriesSentinels, hasDefaultsOf8 }: Traits): Retry | null {
   const backoff = 'ExponentialWithJitterBackoff';
+  if (!retriesSentinels) return null;
   if (hasDefaultsOf8) return { retries: 10, backoff, baseUs: 10_000, capUs: 1_000_000 };
-  return retriesSentinels ? { retries: 3, backoff, baseUs: 1_000_000, capUs: 10_000_000 } : null;
+  return { retries: 3, backoff, baseUs: 1_000_000, capUs: 10_000_000 };
 }
 
 function connectionOptions(traits: Traits, defaultRetry: Retry | null) {

@@ -148,7 +148,8 @@ function onReply(client: RedisPyClient, host: Host, reply: Reply): void {
   } else if (error === null) {
     block(client, host, 'nothing', null);
     acknowledge(client, host);
-  } else if (closesConnection(error)) onCommandFailed(client, host, error);
+  } else if (closesConnection(error) || (error === 'UNBLOCKED' && state.traits.reconnectsWhenUnblocked))
+    onCommandFailed(client, host, error);
   else raise(client, host, error);
 }
 

@@ -2,7 +2,7 @@
 import { compareVersions } from 'compare-versions';
 
 /** The number of minor versions of each major version from 5 on. */
-const MINOR_COUNTS = { 5: 4, 6: 5, 7: 5, 8: 2 };
+const MINOR_COUNTS = { 5: 4, 6: 5, 7: 5, 8: 3 };
 
 export const VERSIONS: readonly string[] = [
   ...['4.3', '4.4', '4.5', '4.6'],
@@ -30,7 +30,7 @@ const SINCE = {
   retriesEveryError: '6.0',
   /** A retried command reconnects to the address that failed, without asking the Sentinels. */
   resendsToSameAddress: '6.0',
-  /** Connections to Sentinels have a `retry` by default, and ignore `retry_on_timeout`. */
+  /** Connections to Sentinels have a `retry` by default, and ignore `retry_on_timeout`. It ends with 8.2. */
   retriesSentinels: '6.0',
   /** A connection to the master that times out is not repeated before the Sentinels are asked again. */
   looksUpAfterConnectTimeout: '6.3',
@@ -40,11 +40,20 @@ const SINCE = {
   hasDefaultsOf8: '8.0',
   /** `listen()` ignores `socket_timeout` (from 8.0.1). */
   listensWithoutTimeout: '8.0',
+  /** The UNBLOCKED of a demoted master is a connection error. */
+  reconnectsWhenUnblocked: '8.2',
 } as const;
+
+/** The first version that no longer has a behaviour. */
+const UNTIL: Readonly<Record<string, string>> = { retriesSentinels: '8.2' };
 
 export type Traits = Readonly<Record<keyof typeof SINCE, boolean>>;
 
 export function traitsOf(version: string): Traits {
-  const entries = Object.entries(SINCE).map(([name, first]) => [name, compareVersions(version, first) >= 0]);
+  const hasReached = (first?: string): boolean => first !== undefined && compareVersions(version, first) >= 0;
+  const entries = Object.entries(SINCE).map(([name, first]) => [
+    name,
+    hasReached(first) && !hasReached(UNTIL[name]),
+  ]);
   return Object.fromEntries(entries) as Traits;
 }

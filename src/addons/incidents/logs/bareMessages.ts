@@ -17,7 +17,7 @@ const SENTINEL_ERROR = anyOf(
   /Failed to resolve hostname '/,
   /Can't resolve (?:master )?instance hostname/,
   /WARNING: Sentinel was not able to save/,
-  /Sentinel (?:config file .* is not writable|needs config file on disk|started without a config file)/,
+  /Sentinel (?:config (?:file|dir) .* (?:is not writable|cannot be synced)|needs config file on disk|started without a config file)/,
 );
 const SERVER_ERROR = anyOf(
   /(?:MASTER|PRIMARY) (?:aborted replication|timeout: no data)/,

@@ -2,6 +2,9 @@
 import type { LibraryOptionValues, LibraryProfile } from '../libraryProfile.ts';
 import { HOSTS, multilineItems } from './snippetParts.ts';
 
+/** The versions in test/conformance/fixtures. */
+const RECORDED = ['9.17', '9.22'];
+
 const GO_UNITS: Readonly<Record<string, string>> = {
   us: 'time.Microsecond',
   ms: 'time.Millisecond',
@@ -23,10 +26,10 @@ function goFields(options: LibraryOptionValues): string[] {
 export const goRedis: LibraryProfile = {
   ecosystem: 'go',
   packages: ['github.com/redis/go-redis', 'github.com/go-redis/redis'],
-  advice: () => ({
+  advice: (version) => ({
     candidates: [{ DialTimeout: '1s' }, { DialTimeout: '1s', ReadTimeout: '1s' }],
     isSticky: false,
-    evidence: 'recorded',
+    evidence: RECORDED.includes(version) ? 'recorded' : 'read from source',
   }),
   format: goFields,
   language: 'go',

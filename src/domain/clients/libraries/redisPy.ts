@@ -38,10 +38,15 @@ function candidatesBefore6(): OptionCandidates {
   };
 }
 
-/** Timeouts alone are no candidate: each retry of a silent Sentinel would wait for them again. */
+/** Where Sentinels are retried, timeouts alone do not help: each retry would wait for them again. */
+const quickLookupOf = (version: string): LibraryOptionValues => ({
+  ...QUICK,
+  ...(traitsOf(version).retriesSentinels ? NO_RETRY : {}),
+});
+
 function candidatesSince6(version: string): OptionCandidates {
   const { hasDefaultsOf8, listensWithoutTimeout } = traitsOf(version);
-  const lookup = { socket_connect_timeout: 1, sentinel_kwargs: { ...QUICK, ...NO_RETRY } };
+  const lookup = { socket_connect_timeout: 1, sentinel_kwargs: quickLookupOf(version) };
   const waiting = { sentinel: { socket_timeout: WAITING_TIMEOUT_SEC, ...lookup } };
   return {
     candidates: [{ sentinel: { socket_timeout: 1, ...lookup } }],
@@ -121,7 +126,7 @@ const celery: Framework = {
   // kombu always passes these, so the defaults of redis-py 8 do not apply.
   defaults: { sentinel: { socket_timeout: null, socket_connect_timeout: null, socket_keepalive: false } },
   advice(version) {
-    const sentinel_kwargs = { ...QUICK, ...(traitsOf(version).retriesSentinels ? NO_RETRY : {}) };
+    const sentinel_kwargs = quickLookupOf(version);
     // A worker reads the reply to BRPOP only once it has arrived, so no timeout applies to its wait.
     const keepAlive = { socket_keepalive: true, socket_keepalive_options: KEEPALIVE };
     return {
@@ -164,7 +169,7 @@ export const redisPy: LibraryProfile = {
   ecosystem: 'pypi',
   packages: ['redis'],
   advice: (version) => ({
-    ...(traitsOf(version).retriesSentinels ? candidatesSince6(version) : candidatesBefore6()),
+    ...(traitsOf(version).retriesEveryError ? candidatesSince6(version) : candidatesBefore6()),
     isSticky: true,
     // Where Sentinels are retried, timeouts alone leave the outage long.
     keywords: [traitsOf(version).retriesSentinels ? 'NoBackoff' : 'socket_timeout'],
@@ -185,7 +190,7 @@ redis = ${call('sentinel.master_for', ["'mymaster'", ...pythonKeywordArgs(option
   costs: {
     'sentinel.socket_timeout': '`socket_timeout` raises `TimeoutError`.',
     'sentinel.sentinel_kwargs.retry':
-      'Without `retry`, version 6 and later try a silent Sentinel again and again before they ask the next one.',
+      'Without `retry`, versions 6.0 to 8.1 try a silent Sentinel again and again before they ask the next one.',
   },
   frameworks: { celery },
 };

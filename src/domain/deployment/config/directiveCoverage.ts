@@ -33,7 +33,8 @@ const SIMULATED_BY_SERVERS = {
       no-appendfsync-on-rewrite auto-aof-rewrite-percentage auto-aof-rewrite-min-size replica-ignore-disk-write-errors
       loading-process-events-interval-bytes shutdown-timeout shutdown-on-sigterm rdbcompression`,
   'the model of connections reads it': `port bind protected-mode timeout requirepass aclfile acl-pubsub-default
-      tls-port tls-replication tls-auth-clients tls-cert-file tls-key-file tls-ca-cert-file tls-ca-cert-dir`,
+      tls-port tls-replication tls-auth-clients tls-cert-file tls-key-file tls-ca-cert-file tls-ca-cert-dir
+      tls-expected-peer-name`,
   'the model of the server reads it': `hz slowlog-max-len replica-ignore-maxmemory enable-protected-configs
       enable-debug-command extended-redis-compatibility include`,
   'it is tried in a container, and the absolute paths of a host are assumed to exist':
@@ -45,6 +46,7 @@ const SIMULATED_BY_SENTINELS = {
       auth-user master-reboot-down-after-period config-epoch leader-epoch known-replica known-slave known-sentinel
       announce-ip announce-port sentinel-user sentinel-pass current-epoch myid deny-scripts-reconfig resolve-hostnames
       announce-hostnames`,
+  'it decides whether the names in the certificates are compared': 'tls-verify-hostnames',
 } as const;
 
 export const SERVER_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
@@ -60,7 +62,8 @@ export const SERVER_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
       hide-user-data-from-log key-memory-histograms availability-zone debug-context log-format log-timestamp-format
       commandlog-execution-slower-than commandlog-large-reply-max-len commandlog-large-request-max-len
       commandlog-reply-larger-than commandlog-request-larger-than commandlog-slow-execution-max-len
-      cluster-compatibility-sample-ratio cluster-slot-stats-enabled`,
+      cluster-compatibility-sample-ratio cluster-slot-stats-enabled off-cpu-tracking stream-stats
+      hotkeys-sampling-percentage hotkeys-top-k hotkeys-window-seconds`,
     'the server runs even if it cannot apply it': `supervised pidfile disable-thp oom-score-adj oom-score-adj-values
       server_cpulist bio_cpulist aof_rewrite_cpulist bgsave_cpulist server-cpulist bio-cpulist aof-rewrite-cpulist
       bgsave-cpulist`,
@@ -72,12 +75,14 @@ export const SERVER_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
       lazyfree-lazy-user-flush activerehashing active-defrag-ignore-bytes active-defrag-threshold-lower
       active-defrag-threshold-upper active-defrag-cycle-min active-defrag-cycle-max active-defrag-cycle-us
       active-defrag-max-scan-fields jemalloc-bg-thread vset-force-single-threaded-execution
-      tls-session-caching tls-session-cache-size tls-session-cache-timeout tls-prefer-server-ciphers`,
+      tls-session-caching tls-session-cache-size tls-session-cache-timeout tls-prefer-server-ciphers
+      io-threads-client-types io-threads-always-active min-io-threads-avoid-copy-reply min-string-size-avoid-copy-reply
+      min-string-size-avoid-copy-reply-threaded priority-preemptive-poll-interval-us`,
     'it chooses an encoding, and a server reads them all': `rdbchecksum aof-use-rdb-preamble
       aof-timestamp-enabled hash-max-listpack-entries hash-max-listpack-value list-max-listpack-size list-compress-depth
       set-max-intset-entries set-max-listpack-entries set-max-listpack-value zset-max-listpack-entries
       zset-max-listpack-value hll-sparse-max-bytes stream-node-max-bytes stream-node-max-entries array-slice-size
-      array-sparse-kmax array-sparse-kmin`,
+      array-sparse-kmax array-sparse-kmin bitmap-default-roaring`,
     'it only applies with cluster-enabled, which is reported': `cluster-config-file cluster-node-timeout cluster-port
       cluster-announce-ip cluster-announce-port cluster-announce-bus-port cluster-announce-tls-port
       cluster-announce-hostname cluster-preferred-endpoint-type cluster-require-full-coverage
@@ -86,15 +91,16 @@ export const SERVER_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
       cluster-link-sendbuf-limit cluster-announce-human-nodename cluster-ping-interval
       cluster-slot-migration-handoff-max-lag-bytes cluster-announce-client-ipv4 cluster-announce-client-ipv6
       cluster-blacklist-ttl cluster-manual-failover-timeout cluster-announce-client-port
-      cluster-announce-client-tls-port cluster-slot-migration-log-max-len slot-migration-max-failover-repl-bytes`,
+      cluster-announce-client-tls-port cluster-slot-migration-log-max-len slot-migration-max-failover-repl-bytes
+      cluster-bus-port-protected-mode cluster-replica-priority`,
     'it only applies with rdma-port, which is reported': 'rdma-bind rdma-completion-vector rdma-rx-size',
     'replication and Sentinel detect a dead peer with their own timeouts': 'tcp-keepalive',
     'neither replication nor Sentinel uses what it controls':
-      'unixsocketperm enable-module-command gopher-enabled',
+      'unixsocketperm enable-module-command gopher-enabled backupdirname backup-sealed-ttl',
     'a stop is simulated with SIGTERM': 'shutdown-on-sigint',
     'a long script blocks the server with any value': 'busy-reply-threshold',
     'certificates and keys are assumed to be valid': `tls-key-file-pass tls-client-key-file-pass tls-dh-params-file
-      tls-auto-reload-interval`,
+      tls-auto-reload-interval tls-alt-key-file-pass`,
     'current servers ignore it': 'list-max-ziplist-entries list-max-ziplist-value lua-replicate-commands',
   },
   'not-checked': {
@@ -103,13 +109,17 @@ export const SERVER_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
     'it differs between the servers, so a promoted replica may refuse your application':
       'user rename-command maxmemory maxmemory-policy',
     'whether this limit is reached depends on your load':
-      'maxclients maxmemory-clients client-output-buffer-limit tcp-backlog',
+      'maxclients maxclients-reserved maxmemory-clients maxmemory-scripts client-output-buffer-limit tcp-backlog',
+    'it slows down writes while a replica lags': 'repl-throttling-enabled',
+    'each start loads that file instead of the saved data': 'preload-file',
+    'it changes what a rewrite of the config file saves': 'config-rewrite-source-aware',
     'a server exits if it cannot load a module, and cannot sync data of a module that it lacks': 'loadmodule',
     'a save without a fork needs other amounts of memory and time':
       'forkless-infrastructure-enabled forkless-policy',
     'a node in cluster mode refuses REPLICAOF, so Sentinel cannot manage it': 'cluster-enabled',
     'the server exits if its build or its host does not support the value': `activedefrag locale-collate
-      proc-title-template unixsocketgroup mptcp repl-mptcp rdma-port tls-cluster`,
+      proc-title-template unixsocketgroup mptcp repl-mptcp rdma-port tls-cluster repl-compression
+      repl-compression-max-latency`,
     'data files may not be written or kept there': 'dir dbfilename appendfilename appenddirname',
     'the server does not restart if a crash has cut off its AOF': 'aof-load-truncated',
     'a damaged AOF then loads without its last writes': 'aof-load-corrupt-tail-max-size',
@@ -120,11 +130,13 @@ export const SERVER_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
       'watchdog-period rdb-key-save-delay key-load-delay aof-disable-auto-gc enable-debug-assert',
     'it stops expiry and eviction on a master': 'import-mode',
     'two nodes may fail to complete a TLS handshake': `tls-protocols tls-ciphers tls-ciphersuites tls-client-cert-file
-      tls-client-key-file tls-auth-clients-user`,
+      tls-client-key-file tls-auth-clients-user tls-groups tls-alt-cert-file tls-alt-key-file`,
     'its effect on a start, on replication and on the data is unknown': `hash-seed stream-idmp-duration stream-idmp-maxsize
       hash-max-template-entries hash-min-template-entries hash-rdb-load-max-template-entries
       hash-rdb-load-min-template-entries hash-rdb-load-template-disassembly-threshold cluster-databases
-      cluster-config-save-behavior cluster-slot-migration-write-pause-timeout`,
+      cluster-config-save-behavior cluster-slot-migration-write-pause-timeout cluster-message-gossip-perc
+      cluster-slot-migration-max-archived-tasks cluster-slot-migration-sync-buffer-drain-timeout priority-subnets
+      lazyexpire-nested-arbitrary-keys lua-enable-deprecated-api lua-enable-insecure-api`,
   },
 });
 

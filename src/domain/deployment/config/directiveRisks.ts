@@ -66,6 +66,7 @@ const LATER_DEFAULTS: Readonly<Record<string, string>> = {
   'stream-idmp-duration': '100',
   'stream-idmp-maxsize': '100',
   'cluster-databases': '1',
+  'forkless-policy': 'require-fork',
   'cluster-slot-migration-write-pause-timeout': '10000',
 };
 
@@ -159,6 +160,7 @@ const HARMLESS: Readonly<Record<string, (setting: DirectiveInContext) => boolean
     isTlsOff(setting) || /^(?:TLSv1\.2 )?TLSv1\.3(?: TLSv1\.2)?$/i.test(setting.value),
   'tls-ciphers': isTlsOff,
   'tls-ciphersuites': isTlsOff,
+  'tls-groups': isTlsOff,
   'tls-client-cert-file': hasClientKeyPair,
   'tls-client-key-file': hasClientKeyPair,
 };

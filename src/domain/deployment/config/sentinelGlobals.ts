@@ -10,9 +10,9 @@ import {
 
 type GlobalSetter = (draft: DraftSentinel, value: string) => DirectiveRefusal | null;
 
-/** A setter for a yes/no directive. `option` is the directive's name in Sentinel's error message. */
+/** A setter for a yes/no directive. `option` is its name in Sentinel's error message. The model reads no `null` field. */
 function yesNoSetter(
-  field: 'denyScriptsReconfig' | 'resolveHostnames' | 'announceHostnames',
+  field: 'denyScriptsReconfig' | 'resolveHostnames' | 'announceHostnames' | null,
   option: string,
 ): GlobalSetter {
   return (draft, value) => {
@@ -20,7 +20,7 @@ function yesNoSetter(
     if (word !== 'yes' && word !== 'no') {
       return { error: `Please specify yes or no for the ${option}.`, word: 2, expected: 'yes or no' };
     }
-    draft[field] = word === 'yes';
+    if (field !== null) draft[field] = word === 'yes';
     return null;
   };
 }
@@ -54,6 +54,7 @@ export const GLOBAL_DIRECTIVES: ReadonlyMap<string, GlobalSetter> = new Map([
   ['deny-scripts-reconfig', yesNoSetter('denyScriptsReconfig', 'deny-scripts-reconfig options')],
   ['resolve-hostnames', yesNoSetter('resolveHostnames', 'resolve-hostnames option')],
   ['announce-hostnames', yesNoSetter('announceHostnames', 'announce-hostnames option')],
+  ['tls-verify-hostnames', yesNoSetter(null, 'tls-verify-hostnames option')],
 ]);
 
 /** Every directive name that may follow `sentinel`. */

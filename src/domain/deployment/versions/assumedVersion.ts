@@ -1,13 +1,13 @@
 /** Names the version that is assumed for an image, in the errors that depend on it. */
 import type { Problems } from '../../../util/parsing/problems.ts';
 import { formatVersion, parseServerName, type ServerVersion, SIMULATED_VERSION } from './serverVersion.ts';
-import { isFloating, isNewerThanKnown, seriesOf } from './versions.ts';
+import { isFloating, isNewerThanKnown, newestKnownOf } from './versions.ts';
 import { SERIES_WITH_KNOWN_DIRECTIVES } from './versionTable.ts';
 
-/** Such as "Redis 8.10 is assumed for the image". Null if the tag states a known version. */
+/** Such as "Redis 8.12 is assumed for the image". Null if the tag states a known version. */
 function assumptionOf(server: ServerVersion | undefined, subject = 'the image'): string | null {
   if (server !== undefined && !isFloating(server) && !isNewerThanKnown(server)) return null;
-  const assumed = server === undefined ? SIMULATED_VERSION : seriesOf({ ...server, version: [] });
+  const assumed = server === undefined ? SIMULATED_VERSION : newestKnownOf(server);
   return `${formatVersion(assumed)} is assumed for ${subject}`;
 }
 

@@ -1,11 +1,10 @@
 /** Adds a note for what a deployment's server versions do, or may do, that the simulation does not. */
 
-import { addNote } from '../../../util/parsing/problems.ts';
 import { addNotChecked } from '../coverage.ts';
 import type { RedisNode } from '../deployment.ts';
 import type { DeploymentDraft, RedisDraft } from '../deploymentDraft.ts';
-import { formatVersion, type ServerVersion, SIMULATED_VERSION } from './serverVersion.ts';
-import { isFloating, isNewerThanKnown, rdbSupportOf, seriesOf, serverHas } from './versions.ts';
+import { formatVersion, SIMULATED_VERSION } from './serverVersion.ts';
+import { isFloating, rdbSupportOf, seriesOf, serverHas } from './versions.ts';
 
 interface VersionDifference {
   /** The directive that causes it, or `version`. */
@@ -35,18 +34,23 @@ const DIFFERENCES: readonly VersionDifference[] = [
     matters: (server) => /^flush/i.test(argumentOf(server, 'repl-diskless-load')),
     text: 'this repl-diskless-load empties a replica before it receives the RDB',
   },
+  {
+    item: 'rdbcompression',
+    matters: (server) => /^zstd$/i.test(argumentOf(server, 'rdbcompression')),
+    text: 'a server that was built without zstd refuses this rdbcompression',
+  },
 ];
 
 const versionOf = ({ server }: RedisNode) => server ?? SIMULATED_VERSION;
-const seriesText = (server: ServerVersion) => formatVersion(seriesOf(server));
 
 /** Equal for servers that are known to run the same series. */
 function runs({ server }: RedisNode): string {
   if (server === undefined) return 'an unknown version';
-  return isFloating(server) ? `the newest ${formatVersion(server)}` : seriesText(server);
+  return isFloating(server) ? `the newest ${formatVersion(server)}` : formatVersion(seriesOf(server));
 }
 
-function addReplicationNotes({ redis, problems }: DeploymentDraft): void {
+export function addVersionNotes({ redis, problems }: DeploymentDraft): void {
+  if (redis.length < 2) return;
   for (const { item, matters, text } of DIFFERENCES) {
     const server = redis.find(matters);
     if (server === undefined) continue;
@@ -59,18 +63,4 @@ function addReplicationNotes({ redis, problems }: DeploymentDraft): void {
   if (unknown === undefined || other === undefined) return;
   const message = `${unknown.name} runs ${runs(unknown)} and ${other.name} runs ${runs(other)}, so one may reject the other's RDB file`;
   addNotChecked(problems, unknown.at, 'rdb-format', message);
-}
-
-export function addVersionNotes(draft: DeploymentDraft): void {
-  const nodes = [...draft.redis, ...draft.sentinels].map(({ node }) => node);
-  const newer = nodes.find(({ server }) => server !== undefined && isNewerThanKnown(server));
-  if (newer?.server !== undefined) {
-    const newest = seriesText({ product: newer.server.product, version: [] });
-    addNote(
-      draft.problems,
-      newer.at,
-      `${formatVersion(newer.server)} is simulated as ${newest}, the newest known version`,
-    );
-  }
-  if (draft.redis.length > 1) addReplicationNotes(draft);
 }

@@ -24,6 +24,7 @@ const SENTINEL_DIRECTIVES: readonly VersionRow[] = [
     words: 'announce-hostnames resolve-hostnames sentinel-pass sentinel-user',
   },
   { redis: '7.0', valkey: FIRST_VALKEY_VERSION, words: 'master-reboot-down-after-period' },
+  { redis: '8.12', valkey: '', words: 'tls-verify-hostnames' },
   { redis: '', valkey: '8.0', words: 'primary-reboot-down-after-period' },
 ];
 
@@ -101,6 +102,11 @@ const NEWER_VALUES: readonly (readonly [
   ['loglevel', /^nothing$/i, 'warning', { redis: '7.2', valkey: FIRST_VALKEY_VERSION }],
   ['maxmemory-policy', /-lrm$/i, '-lru', { redis: '8.6', valkey: '' }],
   ['notify-keyspace-events', /[oc]/g, '', { redis: '8.2', valkey: '' }],
+  ['notify-keyspace-events', /[arSTIV]/g, '', { redis: '8.8', valkey: '' }],
+  ['notify-keyspace-events', /b/g, '', { redis: '8.12', valkey: '' }],
+  ['notify-keyspace-events', /p/g, '', { redis: '', valkey: '9.2' }],
+  ['rdbcompression', /^(?:lzf|lz4|zstd)$/i, 'yes', { redis: '', valkey: '9.2' }],
+  ['cluster-replica-no-failover', /^if-empty$/i, 'no', { redis: '', valkey: '9.2' }],
   ['repl-diskless-load', /^flushdb$/i, 'disabled', { redis: '8.6', valkey: '' }],
   ['repl-diskless-load', /^flush-before-load$/i, 'disabled', { redis: '', valkey: '8.1' }],
   ['shutdown-on-sigint', /\b(?:safe|failover)\b/gi, 'default', { redis: '', valkey: '9.0' }],

@@ -4,14 +4,17 @@
  */
 import { DEFAULT_KEY_LAYOUT, type KeyLayout } from '../../../../models/redis/memory/keyMemory.ts';
 
-/** The first Redis and Valkey versions that have a feature; empty if the product never has it. */
+/**
+ * The first Redis and Valkey versions that have a feature; empty if the product never has it. In a list such as
+ * `8.0.14, 9.0.5`, all but the last are backports, which count only for their series.
+ */
 export interface FirstVersions {
   readonly redis: string;
   readonly valkey: string;
 }
 
 export interface Feature extends FirstVersions {
-  /** The first version that no longer has the feature. */
+  /** The first version that no longer has the feature, or a list of them. */
   readonly until?: string;
   /** The protocol property that does not hold on the versions that have the feature. */
   readonly violates?: string;
@@ -38,6 +41,10 @@ export const FEATURES = {
   sentinelHostnames: sinceRedis(
     '6.2',
     'Sentinel needs `resolve-hostnames yes` for a hostname; older ones resolve it once, at start-up',
+  ),
+  reportsMissingLink: sinceRedis(
+    '6.2.2',
+    'A replica that has had no link since its start can be promoted; older ones report it as down since 1970',
   ),
   resolvesOnReconnect: sinceRedis('6.2.7', 'Sentinel resolves a hostname again when it reconnects'),
   forgetsReplacedSentinels: sinceRedis(
@@ -93,14 +100,15 @@ export const FEATURES = {
       '8.0',
       'That second connection omits `replica-announce-ip`, which is reported but not simulated',
     ),
-    until: '9.1',
+    until: '8.0.14, 8.1.13, 9.0.5',
   },
   valkey8Defaults: onlyValkey('8.0', 'Defaults: `repl-backlog-size 10mb`, `replica-lazy-flush yes`'),
   primaryNames: onlyValkey('8.0', 'Commands and directives say `primary` as well as `master`'),
-  quotesSavedValues: onlyRedis(
-    '8.8',
-    'Sentinel quotes the passwords that it saves; earlier patch releases may too',
-  ),
+  quotesSavedValues: {
+    redis: '8.6.4',
+    valkey: '7.2.14, 8.0.10, 8.1.8, 9.0.5, 9.1.1',
+    text: 'Sentinel quotes the passwords that it saves',
+  },
   infoServerMode: onlyValkey(
     '8.0',
     'INFO has `server_mode` instead of `redis_mode`, unless `extended-redis-compatibility` is on',
@@ -111,7 +119,11 @@ export const FEATURES = {
     '9.1',
     'A master sends RDB format 11 to an older replica, and a replica that rejects an RDB keeps its data',
   ),
-  raisesSoftLimit: onlyValkey('9.1', 'A soft output limit below `repl-backlog-size` counts as that size too'),
+  raisesSoftLimit: {
+    redis: '8.12',
+    valkey: '9.1',
+    text: 'A soft output limit below `repl-backlog-size` counts as that size too',
+  },
   coordinatedFailover: onlyValkey('9.0', '`SENTINEL FAILOVER name COORDINATED`'),
   alwaysAbortsFailover: {
     ...onlyValkey('9.0', "Every failover needs `+failover` in the Sentinels' ACL user"),
@@ -119,22 +131,35 @@ export const FEATURES = {
   },
   keepsOldDownReports: {
     ...onlyValkey('9.1', 'Reports from an earlier outage still count towards the quorum'),
+    until: '9.1.4',
     violates: 'odown-needs-quorum',
   },
+  limitsRelayedHellos: onlyValkey(
+    '7.2.17, 8.0.14, 8.1.13, 9.0.9, 9.1.5, 9.2.2',
+    'A hello through a server switches only from an unhealthy master, and only to a replica that reports the master role',
+  ),
+  needsWritableFolder: onlyValkey(
+    '9.2',
+    'Sentinel exits if it cannot write to the folder of its config file',
+  ),
+  checksCertificateNames: onlyRedis(
+    '8.12',
+    'Sentinel checks the [names in a certificate](#names-in-certificates)',
+  ),
 } as const satisfies Record<string, Feature>;
 
 export type FeatureName = keyof typeof FEATURES;
 
 /** A known release of each series, oldest first. An image without a version stands for the last one. */
 export const KNOWN_RELEASES = {
-  redis: '2.8.0 3.2.0 4.0.0 5.0.0 6.2.0 7.0.15 7.4.1 8.6.2 8.8.0 8.10.2'.split(' '),
-  valkey: '7.2.7 8.0.1 8.1.0 9.0.3 9.1.0 9.2.2'.split(' '),
+  redis: '2.8.0 3.2.0 4.0.0 5.0.0 6.2.0 7.0.15 7.4.1 8.6.10 8.8.0 8.10.5 8.12.2'.split(' '),
+  valkey: '7.2.17 8.0.14 8.1.13 9.0.9 9.1.5 9.2.2'.split(' '),
 } as const;
 
 /** The series whose directives were all read from a binary or from the source. Any other may have more. */
 export const SERIES_WITH_KNOWN_DIRECTIVES = {
-  redis: '2.8 3.0 3.2 4.0 5.0 6.0 6.2 7.0 7.2 7.4 8.6 8.8'.split(' '),
-  valkey: '7.2 8.0 9.0 9.1'.split(' '),
+  redis: '2.8 3.0 3.2 4.0 5.0 6.0 6.2 7.0 7.2 7.4 8.6 8.8 8.10 8.12'.split(' '),
+  valkey: '7.2 8.0 9.0 9.1 9.2'.split(' '),
 } as const;
 
 /** The first versions that write each RDB format, oldest first. A version loads the formats that it has reached. */
@@ -149,6 +174,7 @@ export const RDB_FORMATS: readonly (FirstVersions & { readonly format: number })
   { format: 13, redis: '8.6', valkey: '' },
   { format: 14, redis: '8.8', valkey: '' },
   { format: 15, redis: '8.10', valkey: '' },
+  { format: 17, redis: '8.12', valkey: '' },
   { format: 80, redis: '', valkey: '9.0' },
   { format: 81, redis: '', valkey: '9.2' },
 ];

@@ -4,7 +4,7 @@ import type { RedisConfig } from '../../../../models/redis/config/config.ts';
 import { secondConnectionOf } from '../../../../models/redis/replication/secondConnection.ts';
 import type { RdbSupport, ServerTraits } from '../../../../models/serverTraits.ts';
 import { memoizeText } from '../../../util/memoize.ts';
-import type { Deployment, RedisNode } from '../deployment.ts';
+import type { Deployment, RedisNode, SentinelNode } from '../deployment.ts';
 import { formatVersion, type ServerVersion, SIMULATED_VERSION } from './serverVersion.ts';
 import {
   FEATURES,
@@ -29,8 +29,18 @@ export function isAtLeast(version: readonly number[], from: string): boolean {
   return true;
 }
 
+const releasesOf = memoizeText((list): readonly string[] => list.split(', '));
+
+/** Whether `version` has a change that came with these releases: see {@link FirstVersions}. */
+function hasReached(version: readonly number[], list: string): boolean {
+  const releases = releasesOf(list);
+  const isInSeriesOf = (release: string): boolean =>
+    version.slice(0, 2).every((part, index) => part === numbersOf(release)[index]);
+  return isAtLeast(version, releases.find(isInSeriesOf) ?? releases.at(-1)!);
+}
+
 export function hasFeature({ product, version }: ServerVersion, since: FirstVersions): boolean {
-  return since[product] !== '' && isAtLeast(version, since[product]);
+  return since[product] !== '' && hasReached(version, since[product]);
 }
 
 /** Whether the server is the given Redis version or later. Every Valkey version counts as later. */
@@ -43,8 +53,13 @@ export function serverHas(server: ServerVersion | undefined, name: FeatureName):
   const feature: Feature = FEATURES[name];
   const known = server ?? SIMULATED_VERSION;
   return (
-    hasFeature(known, feature) && (feature.until === undefined || !isAtLeast(known.version, feature.until))
+    hasFeature(known, feature) && (feature.until === undefined || !hasReached(known.version, feature.until))
   );
+}
+
+/** Whether a Sentinel exits at its start, because it cannot save its state. */
+export function refusesConfigFile({ configFile, hasClosedFolder, server }: SentinelNode): boolean {
+  return configFile === 'read-only' || (hasClosedFolder === true && serverHas(server, 'needsWritableFolder'));
 }
 
 export function usesDualChannel(replica: RedisNode, master: RedisNode): boolean {
@@ -60,7 +75,7 @@ export function knownViolationOf(
   for (const [name, { violates, text }] of Object.entries<Feature>(FEATURES)) {
     if (violates !== property) continue;
     const server = sentinels.find((node) => serverHas(node.server, name as FeatureName))?.server;
-    if (server !== undefined) return `Real ${formatVersion(seriesOf(server))} violates ${property}. ${text}`;
+    if (server !== undefined) return `Real ${formatVersion(server)} violates ${property}. ${text}`;
   }
   return null;
 }
@@ -77,13 +92,17 @@ export function seriesOf(server: ServerVersion): ServerVersion {
   return { ...server, version: releaseOf(server).split('.').slice(0, 2).map(Number) };
 }
 
+/** The newest known series of the same product. */
+export const newestKnownOf = ({ product }: ServerVersion): ServerVersion =>
+  seriesOf({ product, version: [] });
+
 export function isNewerThanKnown(server: ServerVersion): boolean {
-  return !isAtLeast(seriesOf({ ...server, version: [] }).version, seriesOf(server).version.join('.'));
+  return !isAtLeast(newestKnownOf(server).version, seriesOf(server).version.join('.'));
 }
 
 /** Whether a tag, such as `latest` or the current major version, can stand for a series that is not yet known. */
-export function isFloating({ product, version }: ServerVersion): boolean {
-  return version.length < 2 && isAtLeast(version, String(seriesOf({ product, version: [] }).version[0]));
+export function isFloating(server: ServerVersion): boolean {
+  return server.version.length < 2 && isAtLeast(server.version, String(newestKnownOf(server).version[0]));
 }
 
 /** Whether the tables have all directives, values and commands of the version, so that it refuses any other. */
@@ -110,6 +129,8 @@ export function traitsOf(server: ServerVersion = SIMULATED_VERSION): ServerTrait
     coordinatedFailover: serverHas(server, 'coordinatedFailover'),
     alwaysAbortsFailover: serverHas(server, 'alwaysAbortsFailover'),
     keepsOldDownReports: serverHas(server, 'keepsOldDownReports'),
+    limitsRelayedHellos: serverHas(server, 'limitsRelayedHellos'),
+    reportsMissingLink: serverHas(server, 'reportsMissingLink'),
     keepsConnectionsOnAclLoad: serverHas(server, 'keepsConnectionsOnAclLoad'),
     raisesSoftLimit: serverHas(server, 'raisesSoftLimit'),
     keepsReplacedSentinels: !serverHas(server, 'forgetsReplacedSentinels'),

@@ -73,6 +73,9 @@ function baseLayer(image: Image): FileLayer {
   return new Map([...paths.map((path) => [path, FOLDER] as const), ...bitnami, ...packaged]);
 }
 
+export const isBaseFolder = (image: Image, path: string): boolean =>
+  path === '/' || baseLayer(image).has(path);
+
 function copyTree(files: ContainerFiles, from: string, to: string, root = from): void {
   if (files.written.size > MAX_FILES || !isWithin(root, from)) return;
   if (pathKind(from) !== 'folder') {

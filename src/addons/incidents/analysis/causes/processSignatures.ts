@@ -42,7 +42,7 @@ function findCrash(log: NodeLog): SignatureMatch[] {
 
 const UNRESOLVED = /^Can't resolve (?:master )?instance hostname/;
 const NO_STATE_FILE =
-  /^Sentinel (?:config file .* is not writable|needs config file on disk|started without a config file)/;
+  /^Sentinel (?:config (?:file|dir) .* (?:is not writable|cannot be synced)|needs config file on disk|started without a config file)/;
 const NOT_WRITABLE = /(?:Permission denied|Read-only file system)/;
 const NO_FOLDER = new RegExp(
   `^(?:Failed opening .*(?:RDB|rdb)|Can't open (?:the append-only|or create append-only|the log file)|Opening the temp file|Can't chdir|Fatal error: can't open the|Error moving temp).*${NOT_WRITABLE.source}|^Failed opening .* for saving: (?:No such file|Not a directory|Is a directory)`,
@@ -107,7 +107,7 @@ export const PROCESS_SIGNATURES: readonly Signature[] = [
   { cause: hostnameAtStart, shows: "`Can't resolve instance hostname`", find: anyLine(UNRESOLVED) },
   {
     cause: sentinelConfigNotWritable,
-    shows: '`config file … is not writable`',
+    shows: '`config file … is not writable`, or `config dir`',
     find: anyLine(NO_STATE_FILE),
   },
   {

@@ -122,6 +122,16 @@ export const REPLICATION_SIGNATURES: readonly Signature[] = [
     find: anyLine(new RegExp(`${TLS_ERROR}(?:certificate|unknown ca)`)),
   },
   {
+    cause: tlsCertificate,
+    shows: '`-tls-identity-mismatch`',
+    find: (log, all) =>
+      anyLine(/^-tls-identity-mismatch /)(log, all).map((match) => ({
+        ...match,
+        follows: 'From Redis 8.12 on, Sentinel refuses a certificate that lacks the address of the node',
+        fix: 'Add each address to the subject alternative names of its certificate, or set sentinel tls-verify-hostnames no',
+      })),
+  },
+  {
     cause: masterLoading,
     shows: '`LOADING` from the master that no sync follows',
     find: (log, all) => lastingFailure(log, MASTER_LOADING, !showsFailover(all)),

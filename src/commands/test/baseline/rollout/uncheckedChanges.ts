@@ -15,6 +15,7 @@ import { clusterStateChanges } from './changes/clusterStateChanges.ts';
 import { changeOf, REASONS, type RolloutComparison, type UncheckedChange } from './changes/comparison.ts';
 import { composeChanges } from './changes/composeChanges.ts';
 import { hostFileChanges } from './changes/fileChanges.ts';
+import { imageChanges } from './changes/imageChanges.ts';
 import { budgetChanges, manifestChanges } from './changes/manifestChanges.ts';
 import { nodeChanges, OPAQUE_FILE_DIRECTIVE } from './changes/nodeChanges.ts';
 import { renderedChanges } from './changes/renderedChanges.ts';
@@ -112,7 +113,11 @@ export function uncheckedChangesOf(old: Version, next: Version, facts: ChangeFac
       ...installerChanges(facts.files ?? []),
     ],
   }[platformOf(next.scenario.deployment)]();
-  const all = [...ofPlatform, ...nodeChanges(comparison, facts.isUnapplied ?? (() => false))];
+  const all = [
+    ...ofPlatform,
+    ...imageChanges(comparison),
+    ...nodeChanges(comparison, facts.isUnapplied ?? (() => false)),
+  ];
   return [...groupBy(all, ({ text }) => text).values()].map((alike) => ({
     ...alike[0]!,
     at: uniqBy(
