@@ -25,7 +25,14 @@ export function compareCandidates(a: ReplicaCandidate, b: ReplicaCandidate): num
 
 /** Why a replica may not be promoted: the first test of S-SELECT-2 that it fails. */
 export interface Ineligibility {
-  readonly test: 'down' | 'disconnected' | 'silent' | 'priority-0' | 'old-info' | 'link-down';
+  readonly test:
+    | 'down'
+    | 'disconnected'
+    | 'silent'
+    | 'priority-0'
+    | 'old-info'
+    | 'link-down'
+    | 'never-linked';
   /** The measured duration and its limit. 0 if the reason has no duration. */
   readonly forMs: number;
   readonly limitMs: number;
@@ -55,9 +62,10 @@ export function ineligibility(state: SentinelState, replica: Instance, nowUs: nu
   const infoAgeMs = (nowUs - replica.infoRefreshUs) / 1000;
   if (infoAgeMs > infoMaxMs) return ineligible('old-info', infoAgeMs, infoMaxMs);
   const linkMaxMs = linkDownLimitMs(master, nowUs);
-  return replica.masterLinkDownMs > linkMaxMs
-    ? ineligible('link-down', replica.masterLinkDownMs, linkMaxMs)
-    : null;
+  if (replica.masterLinkDownMs <= linkMaxMs) return null;
+  // An old version reports the Unix time for a link that has never been up (R-CACHE-2).
+  if (replica.masterLinkDownMs > nowUs / 2000) return ineligible('never-linked');
+  return ineligible('link-down', replica.masterLinkDownMs, linkMaxMs);
 }
 
 /** Returns the best eligible replica, or null. In a tie, the first of `replicaIds` wins. */

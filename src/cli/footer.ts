@@ -22,7 +22,7 @@ export const LABEL_WIDTH = 9;
 const runsAsNewest = (server: ServerVersion): boolean => isNewerThanKnown(server) || isFloating(server);
 
 /** The version that ran, with the one that was asked for if that is another. */
-function serverLabel(server: ServerVersion): string {
+export function serverLabel(server: ServerVersion): string {
   if (!runsAsNewest(server)) return formatVersion(server);
   const relation = isNewerThanKnown(server) ? 'nearest to' : 'guessed for';
   return `${formatVersion(newestKnownOf(server))} (${relation} ${server.version.join('.') || 'latest'})`;

@@ -20,6 +20,8 @@ const INELIGIBILITY_TEXTS: Readonly<Record<Ineligibility['test'], IneligibilityT
       : `its last INFO reply is ${formatMs(forMs)} old (the limit is ${formatExactMs(limitMs)})`,
   'link-down': ({ forMs, limitMs }) =>
     `its link to the master has been down for ${formatMs(forMs)} (the limit is ${formatMs(limitMs)})`,
+  'never-linked': () =>
+    'it has had no link to the master since its start, which excludes it before Redis 6.2.2',
 };
 
 /**

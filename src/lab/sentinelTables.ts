@@ -39,6 +39,7 @@ const INELIGIBILITY_TEXTS: Readonly<Record<Ineligibility['test'], string>> = {
   'priority-0': 'priority 0',
   'old-info': 'no INFO',
   'link-down': 'link down',
+  'never-linked': 'no link yet',
 };
 const SHOWN_RUN_ID_LENGTH = 6;
 

@@ -20,7 +20,7 @@ type CertificateText = (node: NodeDraft) => string;
 const EXPECTED_NAME = 'tls-expected-peer-name';
 
 /** A certificate must have one of `hosts`. */
-interface Expectation extends Pick<UnnamedPeer, 'wanted' | 'isAddress'> {
+interface ExpectedName extends Pick<UnnamedPeer, 'wanted' | 'isAddress'> {
   readonly hosts: readonly string[];
 }
 
@@ -34,7 +34,7 @@ function addressesOf(
   { node }: NodeDraft,
   { node: sentinel }: SentinelDraft,
   draft: DeploymentDraft,
-): Expectation[] {
+): ExpectedName[] {
   const announced = (node.kind === 'redis' ? node.config.replicaAnnounceIp : node.config.announceIp) ?? '';
   const monitored = sentinel.config.masters.filter(
     (each) => findNodeName(draft, each, sentinel.name) === node.name,
@@ -50,7 +50,7 @@ function addressesOf(
   ];
 }
 
-function expectationsOf(verifier: NodeDraft, peer: NodeDraft, draft: DeploymentDraft): Expectation[] {
+function expectationsOf(verifier: NodeDraft, peer: NodeDraft, draft: DeploymentDraft): ExpectedName[] {
   const { node, places } = verifier;
   const hosts = places.get(EXPECTED_NAME)?.words[1]?.text.match(/\S+/g) ?? [];
   if (hosts.length > 0) return [{ hosts, wanted: `the ${EXPECTED_NAME}`, isAddress: false }];

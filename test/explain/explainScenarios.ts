@@ -252,6 +252,8 @@ export const OBSTACLE_SCENARIOS: Readonly<Record<string, () => PreparedRun>> = {
     scenario([{ at: '0s', cut: [['r2'], ['r1']] }, ...kill('120s', 'r1')], {
       durationS: 150,
     }),
+  'replica of an old version without a link since its start': () =>
+    scenario([...kill('0s', 'r1', 'r2'), { at: '1s', start: 'r2' }], { server: 'redis:6.2.1' }),
   'a box without power': () =>
     scenario(
       [

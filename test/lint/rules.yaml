@@ -545,4 +545,4 @@ rules:
       - "r2/redis.conf: + replica-announce-ip 10.9.0.12"
   old-down-reports-count:
     yes: ["compose.yaml: redis:7.2.5 → valkey/valkey:9.1.0"]
-    no: ["compose.yaml: redis:7.2.5 → valkey/valkey:9.0.3"]
+    no: ["compose.yaml: redis:7.2.5 → valkey/valkey:9.1.4"]

@@ -9,7 +9,8 @@ import { knownFailuresOf } from '../support/judging.ts';
 
 test.each([
   ['redis:7.0', 's1', 'sentinel sentinel-pass "two words"', ['not-checked/sentinel-pass']],
-  ['valkey:9.0', 's1', 'sentinel auth-pass main "two words"', ['not-checked/auth-pass']],
+  ['valkey:9.0.3', 's1', 'sentinel auth-pass main "two words"', ['not-checked/auth-pass']],
+  ['valkey:9.2.2', 's1', 'sentinel auth-pass main "two words"', []],
   ['redis:8.8', 's1', 'sentinel auth-pass main "two words"', []],
   ['redis:8.8', 's1', 'sentinel auth-pass main ""', ['not-checked/auth-pass']],
   ['redis:7.0', 'r1', 'dir missing', ['not-checked/dir']],

@@ -51,7 +51,10 @@ export const connectedMajority: PhasePrecondition = {
  * link.
  */
 function isEligible({ name, state }: LiveServer, voter: Voter, { history, nowMs }: RepairedPhase): boolean {
-  const lostForMs = state.link.phase === 'connected' ? 0 : nowMs - (history.linkLostMs.get(name) ?? nowMs);
+  // An old version counts a link that has never been up as lost for ever (R-CACHE-2).
+  const neverUpMs = state.traits.reportsMissingLink ? nowMs : -Infinity;
+  const lostForMs =
+    state.link.phase === 'connected' ? 0 : nowMs - (history.linkLostMs.get(name) ?? neverUpMs);
   return (
     state.config.replicaof !== null &&
     state.config.replicaPriority > 0 &&

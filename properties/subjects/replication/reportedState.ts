@@ -10,7 +10,7 @@ function checkInfo(scope: PropertyScope, server: ServerRecord): void {
   // Replication starts before the checkers do, and may have failed already.
   const unknownIncarnation = stateOf(server)?.link.downSinceSec ? server.process.incarnation : null;
   onMessage(scope, server.index, 'sent', ['info'], ({ info: { replica } }, _, atMs) => {
-    const { config, link, offset, backlog } = stateOf(server)!;
+    const { config, link, offset, backlog, traits } = stateOf(server)!;
     const assertField = (isTrue: boolean, field: keyof NonNullable<typeof replica>): void =>
       scope.assert(isTrue, () => `${server.node} reported the wrong ${field}: ${replica?.[field]}`);
     assertField(replica?.master_host === config.replicaof?.host, 'master_host');
@@ -22,7 +22,10 @@ function checkInfo(scope: PropertyScope, server: ServerRecord): void {
     const { linkLostMs } = server;
     if (linkLostMs === null && server.process.incarnation === unknownIncarnation) return;
     const seconds = replica.master_link_down_since_seconds;
-    if (isUp || linkLostMs === null)
+    // An old version reports the Unix time instead of -1 (R-CACHE-2).
+    if (!isUp && linkLostMs === null && !traits.reportsMissingLink)
+      assertField(seconds !== null && 1000 * seconds > atMs, 'master_link_down_since_seconds');
+    else if (isUp || linkLostMs === null)
       assertField(seconds === (isUp ? null : -1), 'master_link_down_since_seconds');
     else if (sameClock.sinceMs(server) < linkLostMs)
       assertField(

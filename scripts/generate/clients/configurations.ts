@@ -21,7 +21,8 @@ export interface Subject {
 
 /** The versions to show besides the current release, because they behave differently or are widely used. */
 const OLDER_VERSIONS: Readonly<Record<string, readonly string[]>> = {
-  'redis-py': ['7.4', '4.3'],
+  'redis-py': ['8.1', '7.4', '4.3'],
+  'go-redis': ['9.22'],
   lettuce: ['6.6'],
 };
 

@@ -1,5 +1,5 @@
 /** The sections of docs/reference/clients.md that show the recommended options of each library and framework. */
-import { difference } from 'es-toolkit';
+import { difference, groupBy } from 'es-toolkit';
 import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { isSameOptions, libraryLabel, planOfUsed } from '../../../src/domain/clients/libraryChoice.ts';
 import type { LibraryOptionValues } from '../../../src/domain/clients/libraryProfile.ts';
@@ -54,9 +54,13 @@ function olderAdviceText(library: string, current: LibraryOptionValues): string 
   const older = findLibrary(library)!.versions.filter(
     (version) => !isSameOptions(advisedFor(planOfUsed({ library, version })), current),
   );
-  if (older.length === 0) return '';
-  const plan = planOfUsed({ library, version: older.at(-1)! });
-  return `For ${versionsText(older)}, set only \`${formatLibraryOptions(plan, advisedFor(plan)).join(', ')}\`.`;
+  const byAdvice = groupBy(older, (version) => {
+    const plan = planOfUsed({ library, version });
+    return formatLibraryOptions(plan, advisedFor(plan)).join(', ');
+  });
+  return Object.entries(byAdvice)
+    .map(([options, versions]) => `For ${versionsText(versions)}, set \`${options}\` instead.`)
+    .join(' ');
 }
 
 function section(title: string, lead: string, plan: LibraryPlan, after = ''): string {

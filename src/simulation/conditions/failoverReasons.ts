@@ -109,6 +109,7 @@ const INELIGIBLE: Readonly<Record<Ineligibility['test'], string>> = {
   'priority-0': 'excluded by replica-priority 0',
   'old-info': 'not answering INFO',
   'link-down': 'without a link to the master for too long',
+  'never-linked': 'without a link to the master since its start, which excludes it before Redis 6.2.2',
 };
 
 export function ineligibleReplicasReason(facts: WriteFacts): string {

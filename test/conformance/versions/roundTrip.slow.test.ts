@@ -70,13 +70,13 @@ function expectNoInventedProblem({ findings }, { name }) {
 
 test('the recordings cover the versions, and have no path of the machine that made them', () => {
   expect(RECORDINGS.map(({ version }) => version.replace(/\.\d+$/, ''))).toEqual([
-    ...['7.0', '7.2', '7.4', '8.6', '8.8'].map((line) => `redis ${line}`),
-    ...['9.0', '9.1'].map((line) => `valkey ${line}`),
+    ...['7.0', '7.2', '7.4', '8.10', '8.12', '8.6', '8.8'].map((line) => `redis ${line}`),
+    ...['9.0', '9.1', '9.2'].map((line) => `valkey ${line}`),
   ]);
   expect(JSON.stringify(RECORDINGS)).not.toMatch(/\/(?:opt|tmp|home|root|Users)\//);
 });
 
-// Seven versions with four stages each: a step of five takes every stage, and both products.
+// Ten versions with four stages each: a step of five takes every stage, and both products.
 describe.each(shareOf(STAGES, 5))('$version, $name', (stage) => {
   const configs = namesOf(stage, '.conf');
 

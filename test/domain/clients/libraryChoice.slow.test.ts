@@ -8,10 +8,10 @@ const PROJECT = { used: [{ library: 'redis-py', version: '5.2', service: 'app' }
 
 test.each([
   ['redis-py', 'file', 'redis-py 4.3'],
-  ['redis-py', NO_PROJECT, 'redis-py 8.1'],
+  ['redis-py', NO_PROJECT, 'redis-py 8.2'],
   ['redis-py', PROJECT, 'redis-py 5.2'],
   ['redis-py@7', PROJECT, 'redis-py 7.4'],
-  ['redis-py@9.0', 'file', 'redis-py 8.1 (nearest to 9.0)'],
+  ['redis-py@9.0', 'file', 'redis-py 8.2 (nearest to 9.0)'],
   ['celery', PROJECT, 'Celery on redis-py 5.2'],
   ['spring-boot@3.4', NO_PROJECT, 'Spring Boot on lettuce 6.4'],
 ])('%s in %j is %s', (name, origin, label) => {

@@ -18,11 +18,21 @@ const OBSERVED = [
   ['valkey:9.0.3', '-----++'],
   ['valkey:9.1.0', '-++++++'],
 ];
+const OBSERVED_NEWEST = [
+  ['redis:7.0.15', '++++++'],
+  ['redis:8.8.0', '-+++--'],
+  ['redis:8.10.5', '--++--'],
+  ['redis:8.12.2', '---+--'],
+  ['valkey:9.2.2', '-+++++'],
+  ['valkey:9.1.0', '-+++++'],
+];
 const supportOf = (name) =>
   rdbSupportOf({ server: parseServerName(name), config: defaultRedisConfig() } as never);
 
-test.each(OBSERVED)('the replicas that load the RDB of %s', (master, synced) => {
-  const loads = OBSERVED.map(([replica]) =>
+const ROWS = [OBSERVED, OBSERVED_NEWEST].flatMap((table) => table.map((row) => [...row, table]));
+
+test.each(ROWS)('the replicas that load the RDB of %s: %s', (master, synced, table) => {
+  const loads = table.map(([replica]) =>
     canLoadRdb(supportOf(replica), supportOf(master)!.sends) ? '+' : '-',
   );
   expect(loads.join('')).toBe(synced);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { loadNotesOf } from '../../../src/domain/verdict/notChecked.ts';
 import { topologyValue } from '../../../src/input/scenarioWriter/writeTopology.ts';
 import { loadDeployment } from '../../../src/load/loadDeployment.ts';
 import { parseScenario } from '../../../src/load/loadScenario.ts';
@@ -34,9 +35,10 @@ test.each(['valkey:9.1', { r2: 'redis:7.2' }])('a written topology keeps server:
 });
 
 test('notes follow the version that is simulated', () => {
-  const messages = ({ notes }: ReturnType<typeof changed>) => notes.map(({ message }) => message);
+  const messages = (deployment: ReturnType<typeof changed>) =>
+    loadNotesOf(deployment).map(({ message }) => message);
   expect(messages(changed('server=redis:10'))).toContain(
-    'Redis 10 is simulated as Redis 8.10, the newest known version',
+    'Redis 10 is simulated as Redis 8.12, the newest known version',
   );
   expect(messages(topologyWith({ r1: 'redis:7.4', r2: 'valkey' })).join()).toContain(
     'Valkey 9.2 rejects the RDB format of Redis 7.4',

@@ -161,9 +161,9 @@ describe('redis.conf', () => {
         'redis',
         'redis 8',
         'redis 8.2',
-        'redis 8.10',
+        'redis 8.14',
         'valkey 9',
-        'valkey 9.2',
+        'valkey 9.4',
         'valkey 10.0',
       ])
         expect(parse(version, line).problems).toMatchObject([{ severity: 'note', notChecked }]);

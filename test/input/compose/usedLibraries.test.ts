@@ -59,7 +59,7 @@ test.each([
     'ioredis 5',
   ],
   [{ 'package.json': '{}', 'yarn.lock': 'ioredis@^5:\n  version "5.4.1"' }, ''],
-  [{ 'requirements.txt': 'redis' }, 'redis-py 8.1'],
+  [{ 'requirements.txt': 'redis' }, 'redis-py 8.2'],
   [{ 'requirements.txt': '# redis==4.3.0\nfakeredis==2.0\nredis-om==0.3' }, ''],
   [{ 'requirements.txt': 'Redis[hiredis]==7.1.0 \\\n  --hash=sha256:00\r' }, 'redis-py 7.1'],
   [{ 'requirements-prod.txt': 'redis>=5,<7 ; python_version > "3.8"' }, 'redis-py 6.4'],

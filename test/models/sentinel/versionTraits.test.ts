@@ -34,7 +34,7 @@ test('a property that the real version violates says so', () => {
   const violations = SEEDS.flatMap(
     (seed) => checkRun(prepared(plan), seed, properties).judgements[0].verdict.violation ?? [],
   );
-  expect(violations[0]).toContain('Real Valkey 9.1 violates odown-needs-quorum');
+  expect(violations[0]).toContain('Real Valkey 9.1.0 violates odown-needs-quorum');
 });
 
 test.each([

@@ -90,6 +90,6 @@ it('an application pinned to one server is not labelled with the Sentinel behavi
   const pinned = [{ service: 'app', node: 'r1', address: 'r1', at }];
   const names = (more: object) =>
     selectApplications([], { ...deployment, libraries, ...more }).map(({ name }) => name);
-  expect(names({ pinned: [] })).toContain('redis-py 8.1 (app)');
-  expect(names({ pinned })).toContain('redis-py 8.1');
+  expect(names({ pinned: [] })).toContain('redis-py 8.2 (app)');
+  expect(names({ pinned })).toContain('redis-py 8.2');
 });

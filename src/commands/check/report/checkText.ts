@@ -1,7 +1,7 @@
 /** The text output of `sentinelsim check`. The default screen lists every error and the first warnings, and counts the rest. */
 
 import { acceptRow } from '../../../cli/acceptRow.ts';
-import { cappedRow, footerLines, labelledRow, nextRow } from '../../../cli/footer.ts';
+import { cappedRow, footerLines, labelledRow, nextRow, serverLabel } from '../../../cli/footer.ts';
 import { positionText } from '../../../cli/positionText.ts';
 import { headlineOf, SCREEN_LINES } from '../../../cli/screen.ts';
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
@@ -106,7 +106,7 @@ function singleFileFooter(
   const rules = listsAll
     ? `Not judged, because one file does not settle them: ${notJudged.join(', ')}.`
     : `${pluralize(notJudged.length, 'rule')} were not checked, because they need the files of the other nodes. --verbose lists them.`;
-  const version = `${server.version.length === 0 ? 'the newest ' : ''}${formatVersion(server)}`;
+  const version = server.version.length === 0 ? `the newest ${formatVersion(server)}` : serverLabel(server);
   return [
     ...wrap(rules, PAGE_WIDTH),
     '',

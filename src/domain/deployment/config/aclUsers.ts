@@ -72,6 +72,8 @@ function userOf(line: ConfLine, context: AclParseContext): ReturnType<typeof rea
 
 function hintOf(rule: string, error: string, { words }: ConfLine, { ruleContext }: AclParseContext): string {
   if (rule.includes('\t')) return ONE_SPACE_HINT;
+  if (rule.startsWith('role='))
+    return 'a role needs Valkey 9.2, and a line that declares it: role NAME RULES';
   const isLater =
     ruleContext.predates('7.0') &&
     !(

@@ -60,7 +60,10 @@ export function simulatedRulesOf({ at, words }: ConfLine, syntax: AclSyntax): st
     if (!/^[a-z]+$/.test(name) || !mayAccept('acl-rule', name, position, syntax)) return text;
     if (name === 'resetroles') roles = [];
     if (name === 'role') {
-      roles.push(...text.slice('role='.length).split(','));
+      const named = text.slice('role='.length).split(',');
+      // The rule stays, and is refused, if a role is not declared.
+      if (!named.every((role) => syntax.roles.some(({ words }) => words[1]!.text === role))) return text;
+      roles.push(...named);
       addNotChecked(syntax.problems, position, 'user', 'the roles of this ACL user');
     }
     if (name === 'db' || name === 'resetdbs')

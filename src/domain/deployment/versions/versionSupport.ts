@@ -9,8 +9,9 @@ import {
   type VersionRow,
 } from '../../../../models/redis/config/versionedDirectives.ts';
 import { MODULE_COMMAND, NEWER_COMMANDS } from '../../../../models/redis/syntax/newerCommands.ts';
+import { productName } from '../../../../models/serverTraits.ts';
 import { type ServerVersion, SIMULATED_VERSION } from './serverVersion.ts';
-import { hasFeature, isVersionAtLeast } from './versions.ts';
+import { hasFeature, isVersionAtLeast, releasesOf } from './versions.ts';
 import { FIRST_VALKEY_VERSION, type FirstVersions } from './versionTable.ts';
 
 /** `sentinel ...` directives by the version that introduced them. */
@@ -84,12 +85,13 @@ export function isIntroducedLater(server: ServerVersion, kind: keyof typeof TABL
 }
 
 /**
- * The version that introduced a name, such as `Redis 6.0` or `Valkey 8.0`. Null if the name is in no table.
+ * The version that introduced a name, without its backports, such as `Redis 6.0` or `Valkey 8.0`. Null if the name is in no table.
  */
 export function introducedIn(kind: keyof typeof TABLES, word: string): string | null {
   const since = TABLES[kind].get(word);
   if (since === undefined) return null;
-  return since.redis === '' ? `Valkey ${since.valkey}` : `Redis ${since.redis}`;
+  const product = since.redis === '' ? 'valkey' : 'redis';
+  return `${productName({ product })} ${releasesOf(since[product]).at(-1)}`;
 }
 
 /** Directive values introduced after 7.0.15, each with the closest equivalent in 7.0.15. */

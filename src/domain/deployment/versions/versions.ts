@@ -29,7 +29,7 @@ export function isAtLeast(version: readonly number[], from: string): boolean {
   return true;
 }
 
-const releasesOf = memoizeText((list): readonly string[] => list.split(', '));
+export const releasesOf = memoizeText((list): readonly string[] => list.split(', '));
 
 /** Whether `version` has a change that came with these releases: see {@link FirstVersions}. */
 function hasReached(version: readonly number[], list: string): boolean {
