@@ -20,7 +20,12 @@ test.each([
   ['defaults', ['crash @master for 0.5s'], 'FAIL', ['data-loss-on-restart']],
   ['defaults', ['pause redis-2 for 1s', 'crash @master at 60s for 0.5s'], 'FAIL', ['data-loss-on-restart']],
   ['basic', ['crash @replicas'], 'WARN', ['bad-end/writes-stop']],
-  ['basic', ['command @sentinels SENTINEL SET mymaster quorum 4'], 'WARN', ['survives-next-crash']],
+  [
+    'basic',
+    ['command @sentinels SENTINEL SET mymaster quorum 4'],
+    'WARN',
+    ['survives-next-crash/writes-stop,survives-next-crash/no-master'],
+  ],
   ['basic', ['command redis-2 CONFIG SET maxmemory banana'], 'WARN', ['wrong-command/config-set-maxmemory']],
   ['basic', ['command redis-2 MODULE LOAD own.so'], 'WARN', ['not-checked/module-load']],
 ])('example:%s with %j', async (example, faults, verdict, ids) => {
@@ -100,7 +105,7 @@ test.each([
 });
 
 test.each([
-  ['sentinel-2 sentinel-3', ['survives-next-crash']],
+  ['sentinel-2 sentinel-3', ['survives-next-crash/no-master']],
   ['sentinel-2', []],
 ])('a runbook that leaves %s paused', async (names, ids) => {
   const cwd = writeFiles({ 'run.sh': `docker compose pause ${names}\n` });

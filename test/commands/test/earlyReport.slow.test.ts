@@ -7,7 +7,7 @@ import { explainTest } from '../../../src/commands/test/explainTest.ts';
 import { prepare } from '../../../src/load/prepare.ts';
 import { parseArguments } from '../../../src/main.ts';
 import { commandProject } from '../../diagnosis/repair/projects.ts';
-import { runBuiltCli, withHost } from '../../support/cli.ts';
+import { runBuiltCli, withHost, withOutputs } from '../../support/cli.ts';
 import { commandHost } from '../../support/commandHost.ts';
 import { writeFleet } from '../../support/fleet.ts';
 import { judgeTest, setupOf } from '../../support/judging.ts';
@@ -38,7 +38,7 @@ async function writesOf(args, { stops = false, isTTY = false, out = temporaryFol
   };
   const host = commandHost({ signal: controller.signal, isTTY, onOut });
   const request = parseArguments(['test', ...args, '--workers', '1', '--out', out]);
-  const { status } = await withHost(() => testCommand(request, host));
+  const { status } = await withHost(() => withOutputs(request, () => testCommand(request, host)));
   return { status, writes, ...host.printed };
 }
 

@@ -115,14 +115,16 @@ test('each id accepts only its own fault, and all of them together leave nothing
     const prepared = runOf(faults, allowed.length === 0 ? [] : ['--set', `allow=${allowed}`]);
     const runs = [1, 2].map((seed) => ({ seed, endState: '' }));
     return followUpFailures(afterRunsOf(prepared, runs), prepared.scenario.deployment)
-      .map(({ allow }) => allow)
+      .flatMap(({ allow }) => allow.split(','))
       .sort();
   };
   const ids = idsWith([]);
-  expect(ids).toEqual(expect.arrayContaining(['follow-up-faults/quick-restart', 'survives-next-crash']));
+  expect(ids).toEqual(
+    expect.arrayContaining(['follow-up-faults/quick-restart/lost-writes', 'survives-next-crash/no-master']),
+  );
   for (const id of ids) expect(idsWith([id])).toEqual(ids.filter((each) => each !== id));
   expect(idsWith(ids)).toEqual([]);
-  expect(idsWith(['follow-up-faults'])).toEqual(['survives-next-crash']);
+  expect(idsWith(['follow-up-faults'])).toEqual(ids.filter((id) => id.startsWith('survives-next-crash/')));
 });
 
 test('the row tells the worst fault that is not allowed', () => {

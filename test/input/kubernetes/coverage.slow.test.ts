@@ -49,7 +49,7 @@ test.each([
     { 'annotations: null': 'annotations: { reaper.example.com/ttl: 1m }' },
     { 'annotations: null': 'annotations: { prometheus.io/path: /m, note: a, checksum/a.conf: b }' },
   ],
-  ['script', sidecar('1d'), sidecar('30')],
+  ['script/sidecar', sidecar('1d'), sidecar('30')],
   ['whenScaled', retention('Delete'), retention('Retain')],
   ['first', init('nc -z db 5432'), init('echo hello')],
   [

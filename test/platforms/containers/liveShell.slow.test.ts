@@ -180,7 +180,7 @@ test.for([
   ['/scripts/again.sh', /calls itself/],
 ])('%s is not simulated', ([text, reason]) => {
   const { last } = bash(text, { files: { '/scripts/again.sh': '#!/bin/sh\n/scripts/again.sh' } });
-  expect(last).toEqual({ do: 'unsimulated', reason: expect.stringMatching(reason) });
+  expect(last).toMatchObject({ do: 'unsimulated', reason: expect.stringMatching(reason) });
 });
 
 describe('the cache', () => {

@@ -57,7 +57,7 @@ test.each([
   'cp -u /in/start.sh /in/start.sh || :',
   `echo ${'a'.repeat(50)} | grep -iE '(a+)+b'`,
 ])('is not checked: %s', (line) => {
-  expect(notCheckedIn(line)).toContain('script');
+  expect(notCheckedIn(line)).toContainEqual(expect.stringMatching(/^script\/\w/));
 });
 
 test.each([

@@ -81,7 +81,14 @@ function saved(
   file: string | null,
 ): SavedCounterexample {
   const explainArgs = ['sentinelsim', 'explain', file ?? PATH, '--seed', '103'];
-  return { finding, counterexample: finding.counterexample!, file, replayArgs, explainArgs };
+  return {
+    timeline: finding.counterexample.prepared.scenario.timeline,
+    finding,
+    counterexample: finding.counterexample!,
+    file,
+    replayArgs,
+    explainArgs,
+  };
 }
 
 const fileOf = (name: string) => `out/counterexample-${name}.yaml`;
