@@ -3,6 +3,7 @@ import { outcomesDiffer, type PlannedRun, sampleRuns } from '../../experiment/ru
 import type { AlertJob, AlertRunResult } from './alertWorker.ts';
 import { type AlertFault, affectedNodesOf, HEALTHY_BASELINE } from './faults.ts';
 import { lookbackMs } from './firings.ts';
+import { shownInstance } from './shownLabels.ts';
 import { type FaultResults, STILL_FIRING_MARGIN_MS } from './verdicts.ts';
 
 const PILOT_SEEDS = 5;
@@ -27,7 +28,7 @@ function hasLastingAlert(
   return fired.some(
     ({ alert, node, firstMs, lastMs }) =>
       alerts.has(alert) &&
-      hit.some(({ labels }) => labels.instance === node) &&
+      hit.some(({ labels }) => shownInstance(labels.instance ?? '', installation) === node) &&
       lastMs - firstMs >= 2 * STILL_FIRING_MARGIN_MS &&
       endMs - lastMs <= STILL_FIRING_MARGIN_MS,
   );
