@@ -10,15 +10,16 @@ import { belongsToRoot } from './configPathChecks.ts';
 
 const CHANGE_OF_ACCESS = /\b(ch(?:own|mod|grp))(?:[ \t]+-\S+)*[ \t]+(\S+)([^;&|\n]*)/g;
 const OTHER_WAY_TO_OPEN = /\b(?:setfacl|umask|useradd|adduser|(?:install|mkdir) [^;&|\n]*-[a-z]*[dmo]\b)/;
+const WRITABLE_BY_OTHERS = 0o002;
 const MODE_FOR_OTHERS = /[2367]\d?$|[w$]/;
 
-/** A variable, `.` or no operand at all, as after xargs, may stand for any folder. */
+/** A variable, a name with a wildcard, `.` or no operand at all, as after xargs, may stand for any folder. */
 function mayName(operands: string, folder: string): boolean {
   return operands
     .trim()
     .split(/\s+/)
     .map((word) => word.replace(/["']/g, '').replace(/^\.?\/|\/\.?$/g, ''))
-    .some((word) => /[$`{]|^[.*]*$/.test(word) || `${folder}/`.includes(`/${word}/`));
+    .some((word) => /[$`{]|[^/]\*$|^[.*]*$/.test(word) || `${folder}/`.includes(`/${word}/`));
 }
 
 function mayBeOpenedBy(script: string, folder: string): boolean {
@@ -41,11 +42,11 @@ export function hasClosedFolder(
   const folder = posix.dirname(unlessFileError(() => realPath(files, path), path));
   if (mountOf(files, folder)?.readOnly) return true;
   if (image.vendor !== 'official' || !belongsToRoot(server, posix.join(folder, 'file'))) return false;
-  // COPY --chown also hands over the folders that it creates.
+  // The --chown and --chmod of a COPY can also apply to the folders that it creates.
   const isCopied = image.steps.some(
     (step) =>
       step.do === 'copy' &&
-      step.owner !== undefined &&
+      (step.owner !== undefined || ((step.mode ?? 0) & WRITABLE_BY_OTHERS) !== 0) &&
       (isInside(step.to, folder) || isInside(folder, posix.resolve(step.to))),
   );
   if (isCopied && !isBaseFolder(image, folder)) return false;

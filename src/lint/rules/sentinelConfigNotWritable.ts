@@ -55,7 +55,7 @@ export const sentinelConfigNotWritable: SimulatedRule = {
       ...hitsFor(
         'closed-folder',
         'error',
-        'From Valkey 9.2 on, the folder of the Sentinel config file must be writable, and it is not',
+        'The folder of the Sentinel config file is not writable, which Valkey checks from 9.2 on',
       ),
       ...hitsFor(
         'not-owned',

@@ -35,6 +35,8 @@ test.each([
   [FILE, `${OWN_FILE} \\\n  /etc/valkey`, false],
   [FILE, `${OWN_FILE} && chmod 777 /etc/valkey`, false],
   [FILE, 'ENV CONF=/etc/valkey\nRUN chown -R valkey "$CONF"', false],
+  [FILE, 'RUN chown -R valkey /etc/valk*', false],
+  [FILE, 'COPY --chmod=777 . /etc/valkey', false],
   [FILE, 'WORKDIR /etc/valkey', false],
   ['/data/sentinel.conf', 'RUN chown valkey /data/sentinel.conf', false],
   ['/tmp/sentinel.conf', 'RUN chown valkey /tmp/sentinel.conf', false],
