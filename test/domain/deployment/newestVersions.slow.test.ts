@@ -49,6 +49,7 @@ test('its id accepts a newer version', () => {
 });
 
 const versionsOf = versionLoader();
+const DIGEST = `sha256:${'a'.repeat(64)}`;
 
 test.each(
   ['ci', 'kubernetes'].flatMap((example) => [
@@ -61,6 +62,12 @@ test.each(
     [example, 'latest', 'latest', false],
     [example, '8.10', 'latest', false],
     [example, '8.10', '8.12', false],
+    [example, '8.12', '8-alpine', false],
+    [example, '8.12', `latest@${DIGEST}`, true],
+    [example, '8.12', '8-bookworm', true],
+    [example, '7.4', '8-bookworm', false],
+    [example, '7.4', 'bullseye', true],
+    [example, '8.10', `8.12@${DIGEST}`, false],
   ]),
 )('%s: a rollout from %s to %s may lower the RDB format: %s', (example, from, to, mayLower) => {
   const toTag = (tag) => [/image: redis:\S+/g, `image: redis:${tag}`];

@@ -148,11 +148,16 @@ export function traitsOf(server: ServerVersion = SIMULATED_VERSION): ServerTrait
 /** The format that a master falls back to for the oldest replicas. */
 const NEGOTIATED_RDB_FORMAT = 11;
 
+/** The RDB formats that a version loads, of which it saves the last. Empty if the version is unknown. */
+export function rdbFormatsOf(server: ServerVersion | undefined): number[] {
+  if (server === undefined || isNewerThanKnown(server)) return [];
+  return RDB_FORMATS.filter((since) => hasFeature(server, since)).map(({ format }) => format);
+}
+
 /** Undefined if the version is unknown. With `rdb-version-check relaxed`, a load succeeds unless the data has new types. */
 export function rdbSupportOf({ server, config }: RedisNode): RdbSupport | undefined {
-  if (server === undefined || isNewerThanKnown(server)) return undefined;
   if (config.unmodelled['rdb-version-check']?.toLowerCase() === 'relaxed') return undefined;
-  const loads = RDB_FORMATS.filter((since) => hasFeature(server, since)).map(({ format }) => format);
+  const loads = rdbFormatsOf(server);
   if (loads.length === 0) return undefined;
   const negotiates = serverHas(server, 'negotiatesRdbFormat');
   return { sends: negotiates ? NEGOTIATED_RDB_FORMAT : loads.at(-1)!, loads, checksBeforeFlush: negotiates };

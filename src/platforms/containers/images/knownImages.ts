@@ -69,6 +69,15 @@ export function isAssumedCopy(image: string): boolean {
   return imageFromName(image).vendor === 'official' && !isOfficial.test(splitReference(image).name);
 }
 
+/**
+ * Whether each new release replaces the image of this name. A digest, the tag of one Linux release, such as `bookworm`,
+ * and Bitnami's archive stay at some version.
+ */
+export function followsReleases(image: string): boolean {
+  const isPinned = /@|(?:^|\/)bitnamilegacy\//.test(image);
+  return !isPinned && /^(?:latest|alpine|\d+(?:-alpine)?)?$/.test(splitReference(image).tag);
+}
+
 export function imageFromName(image: string): Image {
   return bitnamiImage(image) ?? nonBitnamiImage(image);
 }
