@@ -3,6 +3,7 @@
 import type { Range } from '../../models/random.ts';
 import { SETTINGS } from '../domain/deployment/changes/settingTable.ts';
 import type { TimingDependence } from '../domain/deployment/changes/timingCorners.ts';
+import type { Deployment } from '../domain/deployment/deployment.ts';
 import {
   formatVersion,
   type ServerVersion,
@@ -26,6 +27,14 @@ export function serverLabel(server: ServerVersion): string {
   if (!runsAsNewest(server)) return formatVersion(server);
   const relation = isNewerThanKnown(server) ? 'nearest to' : 'guessed for';
   return `${formatVersion(newestKnownOf(server))} (${relation} ${server.version.join('.') || 'latest'})`;
+}
+
+/** For a command without a footer: the versions that run in the place of others, after " as ". Empty if there are none. */
+export function substitutesText({ redis, sentinels }: Deployment): string {
+  const labels = [...redis, ...sentinels].flatMap(({ server }) =>
+    server && runsAsNewest(server) ? serverLabel(server) : [],
+  );
+  return labels.length === 0 ? '' : ` as ${formatList([...new Set(labels)])}`;
 }
 
 function serverText({ servers, guesses = [] }: Assumptions): string {

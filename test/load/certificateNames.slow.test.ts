@@ -53,6 +53,11 @@ test('a Sentinel that monitors a hostname needs that name too', () => {
   expect(idsOf(prepare(project('8.12', 'named', { sentinel })).scenario.deployment)).toEqual(LACKS);
 });
 
+test('the reason names the version that runs for latest', () => {
+  const { deployment } = prepare(project('latest', 'valid')).scenario;
+  expect(JSON.stringify(notCheckedOf(deployment))).toContain('Redis 8.12');
+});
+
 test('a changed version decides, in both directions', () => {
   const changed = (from: string, to: string) =>
     withServer(prepare(project(from, 'valid')).scenario.deployment, to).deployment;

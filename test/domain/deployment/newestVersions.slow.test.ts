@@ -75,6 +75,22 @@ test.each(
   expect(uncheckedChangesOf(old, next, {}).some(({ text }) => text.includes('RDB format'))).toBe(mayLower);
 });
 
+test.each([
+  ['8.1', '9.1', false],
+  ['9.1', '8.1', true],
+])(
+  'with rdb-version-check relaxed, a rollout from Valkey %s to %s is not checked: %s',
+  (from, to, mayLower) => {
+    const relaxed: Edit = ['appendonly yes', 'appendonly yes\nrdb-version-check relaxed'];
+    const [old, next] = versionsOf(
+      'ci',
+      [[`valkey:${from}`, `valkey:${to}`]],
+      [['redis:7.0', `valkey/valkey:${from}`], relaxed],
+    );
+    expect(uncheckedChangesOf(old, next, {}).some(({ text }) => text.includes('RDB format'))).toBe(mayLower);
+  },
+);
+
 test('the servers of Redis 8.10 do not start from the files of 8.12', { tags: 'long' }, () => {
   const [old, next] = versionsOf('ci', [['redis:8.12.2', 'redis:8.10.2']], [['redis:7.0', 'redis:8.12.2']]);
   expect(checkRollout(old, next, { seed: 1 }, null).differences).toMatchObject([{ status: 'newly-fails' }]);
@@ -87,6 +103,11 @@ test.each([
   [['--client', 'go-redis@9.23', '--change', 'server=valkey'], 'go-redis 9.22 (nearest to 9.23)'],
 ])('the default screen of run %j names what ran', async (flags, label) => {
   expect((await runCli(['run', 'example:basic', ...flags])).out).toContain(label);
+});
+
+test('shell, which has no footer, names what runs', async () => {
+  const { out } = await runCli(['shell', 'examples/ci', '--change', 'server=redis:8.14']);
+  expect(out).toContain('Redis 8.12 (nearest to 8.14)');
 });
 
 // A real Sentinel of Redis 6.2.1 answers NOGOODSLAVE.

@@ -7,7 +7,7 @@ import { dirname, resolve } from 'node:path';
 import { createInterface, type Interface } from 'node:readline';
 import { Readable } from 'node:stream';
 import type { CommandHost } from '../../../cli/command.ts';
-import { footerLines } from '../../../cli/footer.ts';
+import { footerLines, substitutesText } from '../../../cli/footer.ts';
 import { announceDuration } from '../../../cli/longWork.ts';
 import { type Output, printChunk } from '../../../cli/printing.ts';
 import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
@@ -97,7 +97,7 @@ async function* decodeStream(input: AsyncIterable<Uint8Array | string>): AsyncGe
 
 function greeting({ host }: PromptSession, isDrill: boolean): string {
   const { name, redis, sentinels } = host.runtime.deployment;
-  const heading = `${escapeLine(name)}: ${pluralize(redis.length, 'server')} and ${pluralize(sentinels.length, 'Sentinel')}, simulated`;
+  const heading = `${escapeLine(name)}: ${pluralize(redis.length, 'server')} and ${pluralize(sentinels.length, 'Sentinel')}, simulated${substitutesText(host.runtime.deployment)}`;
   const instructions = isDrill
     ? 'A fault was injected. Find it and fix it while the clock runs. Type exit to give up.'
     : 'Type docker, docker compose or redis-cli commands, or help. Time advances only while a command runs.';

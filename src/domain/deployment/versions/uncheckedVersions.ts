@@ -5,11 +5,11 @@ import type { Problems } from '../../../util/parsing/problems.ts';
 import { addNotChecked } from '../coverage.ts';
 import type { Deployment, DeploymentNode, UnnamedPeer } from '../deployment.ts';
 import { formatVersion } from './serverVersion.ts';
-import { isNewerThanKnown, newestKnownOf, serverHas } from './versions.ts';
+import { isNewerThanKnown, newestKnownOf, seriesOf, serverHas } from './versions.ts';
 
 export function reportUnnamedPeer(problems: Problems, node: DeploymentNode, peer: UnnamedPeer): void {
   const { at, name, wanted, isRead } = peer;
-  const need = `on ${formatVersion(node.server!)}, ${node.name} connects to ${name} only if its certificate names ${wanted}`;
+  const need = `on ${formatVersion(seriesOf(node.server!))}, ${node.name} connects to ${name} only if its certificate names ${wanted}`;
   const remedy = peer.isAddress ? '; sentinel tls-verify-hostnames no turns that off' : '';
   if (isRead)
     addNotChecked(problems, at, 'certificate-lacks-name', `${need}, which was not found in it${remedy}`);

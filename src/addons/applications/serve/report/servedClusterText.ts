@@ -1,6 +1,7 @@
 /** The screen that `sentinelsim serve` starts with. */
 
 import { redisView } from '../../../../../models/redis/index.ts';
+import { substitutesText } from '../../../../cli/footer.ts';
 import {
   applicationCredentials,
   sentinelClientCredentials,
@@ -53,7 +54,7 @@ export function servedClusterText(
   ];
   return [
     paint.bold(
-      `Serving ${escapeLine(deployment.name)}, simulated ${pace} with seed ${seed}. Press Ctrl-C to stop.`,
+      `Serving ${escapeLine(deployment.name)}, simulated${substitutesText(deployment)} ${pace} with seed ${seed}. Press Ctrl-C to stop.`,
     ),
     '',
     ...alignColumns(rows.slice(0, MAX_NODE_ROWS), 2).map((line) => `  ${line}`),
