@@ -49,7 +49,7 @@ export function hasClosedFolder(
       (step.owner !== undefined || ((step.mode ?? 0) & WRITABLE_BY_OTHERS) !== 0) &&
       (isInside(step.to, folder) || isInside(folder, posix.resolve(step.to))),
   );
-  if (isCopied && !isBaseFolder(image, folder)) return false;
+  if (isCopied && !isBaseFolder(image, folder) && !image.rootFolders?.includes(folder)) return false;
   const scripts = [runStepsText(image), command.join(' '), ...[...files.read].map(textOrEmpty)];
   return !scripts.some((script) => OTHER_WAY_TO_OPEN.test(script) || mayBeOpenedBy(script, folder));
 }

@@ -45,6 +45,17 @@ test.each([
   expect(sentinels.map(({ hasClosedFolder = false }) => hasClosedFolder)).toEqual(Array(3).fill(isClosed));
 });
 
+test.each([
+  ['WORKDIR /app\nCOPY --chown=valkey sentinel.conf .\nUSER valkey', true],
+  ['USER valkey\nWORKDIR /app\nCOPY --chown=valkey sentinel.conf .', false],
+  ['COPY --chown=valkey sentinel.conf /app/\nWORKDIR /app\nUSER valkey', false],
+])('a folder belongs to whoever created it: %j', (steps, isClosed) => {
+  const folder = project('9.0.3', '/app/sentinel.conf', '');
+  const command = 'CMD ["valkey-server", "/app/sentinel.conf", "--sentinel"]';
+  writeFileSync(`${folder}/redis/Dockerfile`, `FROM valkey/valkey:9.0.3\n${steps}\n${command}\n`);
+  expect(prepare(folder).scenario.deployment.sentinels[0].hasClosedFolder === true).toBe(isClosed);
+});
+
 test('root writes to any folder', () => {
   const { sentinels } = prepare(project('9.2.2', FILE, '', 'valkey-sentinel')).scenario.deployment;
   expect(sentinels[0]!.hasClosedFolder).toBeUndefined();

@@ -7,7 +7,7 @@ import { matchesName } from '../../../util/fileGlobs.ts';
 import { parseGoDurationMs } from '../../../util/parsing/goDuration.ts';
 import { addError, fileStart, type Problems } from '../../../util/parsing/problems.ts';
 import { listFolder, pathKind, readVerbatim } from '../../../util/parsing/readFiles.ts';
-import { isWithin } from '../containerFiles.ts';
+import { isInside, isWithin } from '../containerFiles.ts';
 import type { BuildConfig } from './buildConfig.ts';
 import {
   type DockerfileInstruction,
@@ -241,9 +241,13 @@ const INSTRUCTION_HANDLERS: ReadonlyMap<string, InstructionHandler> = new Map<st
   ],
   [
     'WORKDIR',
-    ({ text }, { image, variables }) => ({
-      workingFolder: posix.resolve(image.workingFolder, expandVariables(text, variables)),
-    }),
+    ({ text }, { image, variables }) => {
+      const workingFolder = posix.resolve(image.workingFolder, expandVariables(text, variables));
+      const copied = image.steps.flatMap((step) => (step.do === 'copy' ? posix.resolve(step.to) : []));
+      const mayExist = copied.some((path) => isInside(workingFolder, path) || isInside(path, workingFolder));
+      if (mayExist || !/^(?:root|0|)(?::|$)/.test(image.user)) return { workingFolder };
+      return { workingFolder, rootFolders: [...(image.rootFolders ?? []), workingFolder] };
+    },
   ],
   [
     'VOLUME',

@@ -53,6 +53,8 @@ export interface Image {
   readonly isAlpine: boolean;
   readonly environment: ReadonlyMap<string, string>;
   readonly workingFolder: string;
+  /** The folders that WORKDIR has created as root, whose owner a later COPY leaves alone. */
+  readonly rootFolders?: readonly string[];
   /** The USER of the image; empty for root. */
   readonly user: string;
   readonly entrypoint: readonly string[];
