@@ -41,7 +41,7 @@ function dropUnusedBanner(file: string): void {
 }
 
 export async function bundleModules(packages: Set<string>): Promise<void> {
-  // Chunk names contain a hash of their content, so old chunks would pile up.
+  // A chunk's name is the hash of its content, so old chunks would pile up.
   rmSync('dist/chunks', { recursive: true, force: true });
   await bundle(packages, {
     entryPoints: {
@@ -52,7 +52,7 @@ export async function bundleModules(packages: Set<string>): Promise<void> {
       rehearse: 'src/addons/runbooks/thread.ts',
     },
     outdir: 'dist',
-    chunkNames: 'chunks/[name]-[hash]',
+    chunkNames: 'chunks/[hash]',
     splitting: true,
     format: 'esm',
     external: EXTERNAL,

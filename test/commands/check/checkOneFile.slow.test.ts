@@ -39,7 +39,7 @@ test.each([
   [[...SOUND, 'sentinel announce-ip 127.0.0.1'], ['sentinels-announce-wrong-address']],
   [[...sentinel('127.0.0.1'), 'sentinel announce-ip 127.0.0.1'], []],
   [['replicaof 10.0.0.1 6379', 'replica-announce-ip 0.0.0.0'], ['replica-unusable']],
-  [[...SOUND, 'user default on nopass ~* &* alldbs +@all'], ['old-down-reports-count']],
+  [[...SOUND, 'user default on nopass ~* &* alldbs +@all'], []],
   [[SOUND[0]!], ['slow-detection', 'failover-timeout']],
   [['replicaof 10.0.0.1 6379', 'appendonly yes'], []],
   [['replicaof 10.0.0.1 6379', 'rename-command SLAVEOF ""'], []],

@@ -16,7 +16,7 @@ const coverage = ruleCoverage(ROOT);
 
 test('every rule is implemented and tested, or declared unmodelled; every quirk is tested', () => {
   expect(coverage.problems).toEqual([]);
-  expect(coverage.rows.length).toBe(425);
+  expect(coverage.rows.length).toBe(426);
   expect(coverage.quirks).toBe(25);
 });
 
