@@ -105,8 +105,8 @@ const selection = mutantsOf('sentinel/selection.ts', [
   },
   {
     id: 'link-down-for-any-time',
-    find: 'return replica.masterLinkDownMs > linkMaxMs',
-    replace: 'return linkMaxMs < 0',
+    find: 'if (replica.masterLinkDownMs <= linkMaxMs) return null;',
+    replace: 'if (linkMaxMs >= 0) return null;',
     rule: 'S-SELECT-1',
     wrong: 'a replica may be chosen however long its link has been down',
   },
